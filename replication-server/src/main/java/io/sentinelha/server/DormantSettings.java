@@ -54,7 +54,7 @@ final class DormantSettings {
   /** Takes only what asks for nothing. */
   private void only(String name, String value, String reason) {
     add(
-        TextSetting.words(
+        TextSetting.phrase(
             name,
             value,
             text -> {

@@ -36,6 +36,17 @@ public final class RealServer implements AutoCloseable {
                 "--enable-debug-command",
                 "yes"));
     command.addAll(List.of(directives));
+    return start(folder, port, command);
+  }
+
+  /** Starts one with a configuration file, at a port of its own. */
+  public static RealServer of(Path file, Path folder) throws IOException {
+    int port = FreePorts.next();
+    return start(
+        folder, port, List.of("redis-server", file.toString(), "--port", Integer.toString(port)));
+  }
+
+  private static RealServer start(Path folder, int port, List<String> command) throws IOException {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

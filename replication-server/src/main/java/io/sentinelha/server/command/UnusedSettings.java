@@ -34,7 +34,7 @@ final class UnusedSettings {
     OFF.forEach(name -> registry.setting(new BoolSetting(name, false)));
     ON.forEach(name -> registry.setting(new BoolSetting(name, true)));
     registry.setting(
-        TextSetting.words(
+        TextSetting.phrase(
             "proc-title-template",
             "{title} {listen-addr} {server-mode}",
             UnusedSettings::template));
@@ -42,7 +42,7 @@ final class UnusedSettings {
     registry.setting(
         TextSetting.words("oom-score-adj-values", "0 200 800", UnusedSettings::threeNumbers));
     registry.setting(LongSetting.of("list-compress-depth", 0, 0, Integer.MAX_VALUE));
-    registry.setting(TextSetting.words("hz", "10", UnusedSettings::frequency));
+    registry.setting(TextSetting.phrase("hz", "10", UnusedSettings::frequency));
     registry.setting(timestamps());
   }
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 final class PersistenceSettings {
 
   final SavePoints save = new SavePoints();
-  final TextSetting dir = TextSetting.words("dir", folder(""), PersistenceSettings::folder);
+  final TextSetting dir = TextSetting.phrase("dir", folder(""), PersistenceSettings::folder);
   final TextSetting dumpName = fileName("dbfilename", "dump.rdb");
   final BoolSetting compression = new BoolSetting("rdbcompression", true);
   final BoolSetting checksum = new BoolSetting("rdbchecksum", true);
@@ -55,7 +55,7 @@ final class PersistenceSettings {
   }
 
   private static TextSetting fileName(String name, String value) {
-    return TextSetting.words(
+    return TextSetting.phrase(
         name,
         value,
         text -> {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
+import io.sentinelha.server.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,6 +53,54 @@ final class RewriteTest {
     String once = rewritten("port 0\ntimeout 3\ntimeout 4\n", "CONFIG SET requirepass a\"b");
     assertThat(once).startsWith("port 0\ntimeout 4\n# Gen").contains("requirepass \"a\\\"b\"\n");
     assertThat(rewritten(once, "AUTH a\"b")).isEqualTo(once);
+  }
+
+  /** A file of redis-server with a value that has a blank wherever one may. */
+  private static List<String> linesWithBlanks(Path data) {
+    return List.of(
+        "proc-title-template \"{title} {listen-addr} {server-mode}\"",
+        "dir \"" + data + "\"",
+        "dbfilename \"my dump.rdb\"",
+        "appendfilename \"my log.aof\"",
+        "appenddirname \"my logs\"",
+        "tls-protocols \"TLSv1.2 TLSv1.3\"",
+        "tls-cert-file \"/a b/c\"",
+        "tls-key-file \"/a b/k\"",
+        "tls-ca-cert-file \"/a b/a\"",
+        "logfile \"\"",
+        "pidfile \"" + data + "/my pid\"",
+        "syslog-ident \"my redis\"",
+        "masterauth \"my secret\"",
+        "masteruser \"my user\"",
+        "shutdown-on-sigterm nosave now",
+        "latency-tracking-info-percentiles 50 90 99.9",
+        "oom-score-adj-values 0 100 200",
+        "notify-keyspace-events \"\"",
+        "bind 127.0.0.1 -::1",
+        "save 3600 1 300 100");
+  }
+
+  @Test
+  void redisServerReadsWhatIsWrittenAndHasTheSameValues() throws Exception {
+    Path data = Files.createDirectory(folder.resolve("my data"));
+    List<String> lines = linesWithBlanks(data);
+    String text = "port 0\n" + String.join("\n", lines) + "\n";
+    Path original = folder.resolve("original.conf");
+    Files.writeString(original, text);
+
+    assertThat(rewritten(text)).startsWith(text.substring(0, text.indexOf("save ")));
+
+    try (RealServer before = RealServer.of(original, folder);
+        RealServer after = RealServer.of(folder.resolve("redis.conf"), folder);
+        RawClient wanted = new RawClient(before.port());
+        RawClient got = new RawClient(after.port())) {
+      for (String line : lines) {
+        String name = line.substring(0, line.indexOf(' '));
+        assertThat(got.call("CONFIG", "GET", name))
+            .as(name)
+            .isEqualTo(wanted.call("CONFIG", "GET", name));
+      }
+    }
   }
 
   private String usersOf(Path file) throws Exception {

@@ -6,6 +6,9 @@ import java.util.regex.Pattern;
 
 /**
  * Any text, one of some words, or several words; perhaps checked and brought into a normal form.
+ *
+ * <p>A line of the file must be one that redis-server reads too: where it wants one word, a value
+ * with blanks is written between quotes.
  */
 public final class TextSetting extends Setting {
 
@@ -13,19 +16,28 @@ public final class TextSetting extends Setting {
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"'\\\\]]+( [!-~&&[^\"'\\\\]]+)*");
 
   private final UnaryOperator<String> normal;
-  private final boolean severalWords;
+  private final Form form;
   private String value;
 
-  private TextSetting(
-      String name, String value, UnaryOperator<String> normal, boolean severalWords) {
+  /** How a value with blanks may be read, and how it is written. */
+  private enum Form {
+    /** Read and written as one word. */
+    WORD,
+    /** Read as one word or several, written as one. */
+    PHRASE,
+    /** Read as one word or several, written as several. */
+    WORDS
+  }
+
+  private TextSetting(String name, String value, UnaryOperator<String> normal, Form form) {
     super(name);
     this.value = value;
     this.normal = normal;
-    this.severalWords = severalWords;
+    this.form = form;
   }
 
   public static TextSetting of(String name, String value) {
-    return new TextSetting(name, value, text -> text, false);
+    return new TextSetting(name, value, text -> text, Form.WORD);
   }
 
   /** One of some words, in any case. */
@@ -42,16 +54,25 @@ public final class TextSetting extends Setting {
                     () ->
                         new IllegalArgumentException(
                             "argument(s) must be one of the following: " + String.join(", ", all))),
-        false);
+        Form.WORD);
   }
 
   /**
-   * QuotedWords, parted by blanks.
+   * One value that may have blanks. A line without quotes is understood as well.
+   *
+   * @param normal gives the normal form, or throws {@link IllegalArgumentException}
+   */
+  public static TextSetting phrase(String name, String value, UnaryOperator<String> normal) {
+    return new TextSetting(name, value, normal, Form.PHRASE);
+  }
+
+  /**
+   * Several values, parted by blanks, of a directive that takes them as words of their own.
    *
    * @param normal gives the normal form, or throws {@link IllegalArgumentException}
    */
   public static TextSetting words(String name, String value, UnaryOperator<String> normal) {
-    return new TextSetting(name, value, normal, true);
+    return new TextSetting(name, value, normal, Form.WORDS);
   }
 
   public String value() {
@@ -60,7 +81,7 @@ public final class TextSetting extends Setting {
 
   @Override
   public boolean takes(int words) {
-    return severalWords || words == 1;
+    return form != Form.WORD || words == 1;
   }
 
   @Override
@@ -70,7 +91,7 @@ public final class TextSetting extends Setting {
 
   @Override
   public List<String> lines() {
-    return severalWords && PLAIN.matcher(value).matches()
+    return form == Form.WORDS && PLAIN.matcher(value).matches()
         ? List.of(name() + " " + value)
         : super.lines();
   }
