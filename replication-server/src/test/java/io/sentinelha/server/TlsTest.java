@@ -3,14 +3,24 @@ package io.sentinelha.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.sentinelha.resp.net.TlsSettings;
 import io.sentinelha.server.config.ConfigException;
 import io.sentinelha.server.config.ServerConfig;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.security.KeyStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -19,11 +29,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Clients that come over TLS are served, and their certificates checked if that is wished. */
 final class TlsTest {
 
   private static final char[] PASSWORD = TestCertificate.PASSWORD.toCharArray();
+
+  /** The server looks at its files every ten seconds. */
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
   private KeyStore store;
@@ -42,7 +56,7 @@ final class TlsTest {
 
   private DataServer start(String... more) throws Exception {
     List<String> all =
-        new java.util.ArrayList<>(
+        new ArrayList<>(
             List.of(
                 "--port",
                 "0",
@@ -108,5 +122,60 @@ final class TlsTest {
     assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
         .isInstanceOf(ConfigException.class)
         .hasMessageStartingWith("certificate, key or authorities cannot be used");
+  }
+
+  @Test
+  void aKeyOfAnotherCertificateEndsTheStart() throws Exception {
+    Path other = TestCertificate.make(Files.createDirectory(folder.resolve("other"))).key();
+    Path mine = key;
+    key = other;
+    assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
+        .isInstanceOf(ConfigException.class)
+        .hasMessageContaining(
+            "the key in " + other + " does not belong to the certificate in " + certificate);
+    key = mine;
+  }
+
+  @Test
+  void aCertificateAndItsKeyAreReplacedTogetherOrNotAtAll() throws Exception {
+    TestCertificate other = TestCertificate.make(Files.createDirectory(folder.resolve("other")));
+    try (DataServer server =
+            start("--tls-auth-clients", "no", "--port", Integer.toString(FreePorts.next()));
+        RawClient client = new RawClient(server.port())) {
+      String name = other.certificate().toString();
+      assertThat(client.call("CONFIG", "SET", "tls-cert-file", name))
+          .startsWith("-ERR CONFIG SET failed")
+          .contains("does not belong to the certificate in " + name);
+      assertThat(client.call("CONFIG", "GET", "tls-cert-file")).contains(certificate.toString());
+      assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
+
+      String both = other.key().toString();
+      assertThat(client.call("CONFIG", "SET", "tls-cert-file", name, "tls-key-file", both))
+          .isEqualTo("+OK\r\n");
+      store = other.store();
+      assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
+    }
+  }
+
+  @Test
+  void theOldPairStaysInUseWhileOnlyOneFileIsReplaced() throws Exception {
+    Path other = TestCertificate.make(Files.createDirectory(folder.resolve("other"))).key();
+    Logger logger = (Logger) LoggerFactory.getLogger(TlsSettings.class);
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    logger.addAppender(logged);
+    try (DataServer server = start("--tls-auth-clients", "no")) {
+      assertThat(server.port()).isZero();
+      Files.copy(other, key, StandardCopyOption.REPLACE_EXISTING);
+      Files.setLastModifiedTime(key, FileTime.from(Instant.now().plusSeconds(5)));
+      await().atMost(PATIENCE).until(() -> isRefused(new ArrayList<>(logged.list)));
+      assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
+    } finally {
+      logger.detachAppender(logged);
+    }
+  }
+
+  private static boolean isRefused(List<ILoggingEvent> logged) {
+    return logged.stream().anyMatch(line -> line.getMessage().contains("the old ones stay in use"));
   }
 }

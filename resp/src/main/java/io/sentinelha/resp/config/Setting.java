@@ -129,6 +129,10 @@ public abstract class Setting {
   /** Changes the value and says so to listeners. Throws as {@link #parse} does. */
   final void set(String text) {
     parse(text);
+    tellListeners();
+  }
+
+  final void tellListeners() {
     listeners.forEach(Runnable::run);
   }
 

@@ -87,21 +87,44 @@ public final class Settings {
     }
   }
 
-  /** Changes several settings; if one refuses, all go back to what they were. */
+  /**
+   * Changes several settings; if one refuses, all go back to what they were. Listeners hear of it
+   * when all have changed: two of them may have to fit each other.
+   */
   public void change(Map<String, String> values) throws RefusedException {
     Map<Setting, String> before = new LinkedHashMap<>();
+    Map<String, Setting> changed = new LinkedHashMap<>();
     for (Map.Entry<String, String> entry : values.entrySet()) {
       Setting setting = find(entry.getKey());
       if (setting == null) {
         throw new RefusedException(entry.getKey(), "unknown directive");
       }
       before.put(setting, setting.get());
+      changed.put(entry.getKey(), setting);
       try {
-        setting.set(entry.getValue());
+        setting.parse(entry.getValue());
       } catch (IllegalArgumentException e) {
-        before.forEach(Setting::set);
+        before.forEach(Setting::parse);
         throw new RefusedException(entry.getKey(), String.valueOf(e.getMessage()));
       }
+    }
+    for (Map.Entry<String, Setting> entry : changed.entrySet()) {
+      try {
+        entry.getValue().tellListeners();
+      } catch (IllegalArgumentException e) {
+        before.forEach(Setting::parse);
+        before.keySet().forEach(Settings::goBack);
+        throw new RefusedException(entry.getKey(), String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private static void goBack(Setting setting) {
+    try {
+      setting.tellListeners();
+    } catch (IllegalArgumentException e) {
+      // Not even the old value can be used any more, as with a file that has gone: the listener
+      // keeps what it has, and the user hears why the new one is refused.
     }
   }
 }

@@ -11,6 +11,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,11 +63,9 @@ public final class TlsFiles {
     }
     requireReadable();
     try {
+      OwnCertificate own = own("tls-");
       SslContextBuilder builder =
-          SslContextBuilder.forServer(
-                  new File(value("tls-cert-file")),
-                  new File(value("tls-key-file")),
-                  password(value("tls-key-file-pass")))
+          SslContextBuilder.forServer(own.key(), own.certificates())
               .sslProvider(SslProvider.JDK)
               .protocols(protocols())
               .clientAuth(
@@ -76,34 +76,58 @@ public final class TlsFiles {
         builder.trustManager(new ByteArrayInputStream(authorities()));
       }
       return builder.build();
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
     }
   }
 
   /**
+   * Our certificate.
+   *
+   * @param kind what the names of its directives begin with
+   */
+  private OwnCertificate own(String kind) throws IOException, GeneralSecurityException {
+    return OwnCertificate.read(
+        new File(value(kind + "cert-file")),
+        new File(value(kind + "key-file")),
+        password(value(kind + "key-file-pass")));
+  }
+
+  /** What a connection that goes out needs of the files, as they were when they were read. */
+  record Outgoing(
+      List<X509Certificate> authorities, List<String> protocols, Optional<OwnCertificate> own) {
+
+    /** The name of the other end is not compared, as in Redis: it is often an address. */
+    void prepare(SslContextBuilder builder) {
+      builder
+          .sslProvider(SslProvider.JDK)
+          .endpointIdentificationAlgorithm(null)
+          .trustManager(authorities)
+          .protocols(protocols);
+      own.ifPresent(ours -> builder.keyManager(ours.key(), ours.certificates()));
+    }
+  }
+
+  /**
    * For a connection that goes out: our certificate if there is one, and trust in the authorities.
-   * The name of the other end is not compared, as in Redis: it is often an address.
    */
   public void toClient(SslContextBuilder builder) {
+    outgoing().prepare(builder);
+  }
+
+  Outgoing outgoing() {
     if (!hasAuthorities()) {
       throw new IllegalArgumentException("tls-replication needs tls-ca-cert-file");
     }
     requireReadable();
     try {
-      builder
-          .sslProvider(SslProvider.JDK)
-          .endpointIdentificationAlgorithm(null)
-          .trustManager(new ByteArrayInputStream(authorities()))
-          .protocols(protocols());
-      String own = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
-      if (!value(own + "cert-file").isEmpty()) {
-        builder.keyManager(
-            new File(value(own + "cert-file")),
-            new File(value(own + "key-file")),
-            password(value(own + "key-file-pass")));
-      }
-    } catch (IOException | IllegalArgumentException e) {
+      String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
+      boolean hasOwn = !value(kind + "cert-file").isEmpty();
+      return new Outgoing(
+          Pem.certificates(new ByteArrayInputStream(authorities())),
+          protocols(),
+          hasOwn ? Optional.of(own(kind)) : Optional.empty());
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
     }
   }

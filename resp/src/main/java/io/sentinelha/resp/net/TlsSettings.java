@@ -39,10 +39,13 @@ public final class TlsSettings {
           TextSetting.of("tls-ca-cert-file", ""),
           TextSetting.of("tls-ca-cert-dir", ""),
           TextSetting.oneOf("tls-auth-clients", "yes", "no", "yes", "optional"),
-          TextSetting.words("tls-protocols", "", String::trim));
+          TextSetting.phrase("tls-protocols", "", String::trim));
   private @Nullable SslContext context;
   private List<Long> state = List.of();
   private long ticks;
+
+  /** What the last connection that went out had: those that follow may be on other threads. */
+  private volatile TlsFiles.@Nullable Outgoing outgoing;
 
   TlsSettings() {}
 
@@ -51,16 +54,17 @@ public final class TlsSettings {
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
     registry.beforeStart(
         () -> {
+          state = files().state(); // First: a file may be replaced while they are read.
           if (port.value() != 0) {
             context = files().server();
           }
-          state = files().state();
           warn();
         });
     registry.cron(this::look);
   }
 
-  private TlsFiles files() {
+  /** What the directives name at this moment. */
+  public TlsFiles files() {
     Map<String, String> values = new LinkedHashMap<>();
     settings.forEach(setting -> values.put(setting.name(), setting.get()));
     return new TlsFiles(values);
@@ -69,8 +73,9 @@ public final class TlsSettings {
   /** Takes a change over if there is a context already; one that cannot be used is refused. */
   private void changed() {
     if (context != null) {
+      List<Long> now = files().state();
       context = files().server();
-      state = files().state();
+      state = now;
     }
   }
 
@@ -110,11 +115,22 @@ public final class TlsSettings {
   }
 
   /**
-   * Prepares a connection that goes out; see {@link TlsFiles#toClient}.
+   * Prepares a connection that goes out; see {@link TlsFiles#toClient}. While files cannot be used,
+   * perhaps because only one of two has been replaced yet, the old ones are.
    *
    * @throws IllegalArgumentException with a sentence for the user
    */
   public void toClient(SslContextBuilder builder) {
-    files().toClient(builder);
+    TlsFiles.Outgoing last = outgoing;
+    try {
+      last = files().outgoing();
+    } catch (IllegalArgumentException e) {
+      if (last == null) {
+        throw e;
+      }
+      log.warn("the old certificates stay in use for a connection: {}", e.getMessage());
+    }
+    outgoing = last;
+    last.prepare(builder);
   }
 }
