@@ -1,7 +1,6 @@
 package io.sentinelha.resp.acl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
@@ -12,7 +11,6 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.LinkRole;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -304,28 +302,7 @@ public final class Acl implements Access {
    * @throws IllegalArgumentException telling all that is wrong; nothing has changed then
    */
   void load(List<String> lines, String origin) {
-    Map<String, AclUser> loaded = new TreeMap<>();
-    List<String> problems = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
-      if (!line.isEmpty()) {
-        try {
-          AclUser user = read(line);
-          if (loaded.put(user.name(), user) != null) {
-            throw new IllegalArgumentException(
-                "WARNING: user '" + user.name() + "' found more than once");
-          }
-        } catch (IllegalArgumentException e) {
-          problems.add(origin + ":" + (i + 1) + ": " + e.getMessage() + ". ");
-        }
-      }
-    }
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(
-          String.join("", problems)
-              + "WARNING: ACL errors detected, no change to the previously active ACL rules was"
-              + " performed");
-    }
+    Map<String, AclUser> loaded = rules.users(lines, origin);
     loaded.computeIfAbsent(DEFAULT, name -> freshDefault());
     List<String> before = names();
     users = loaded;
@@ -334,24 +311,9 @@ public final class Acl implements Access {
     endForbiddenSubscriptions(defaultUser);
   }
 
-  private AclUser read(String line) {
-    List<String> words = List.of(line.split(" +"));
-    if (!words.get(0).equals("user") || words.size() < 2) {
-      throw new IllegalArgumentException("should start with user keyword followed by the username");
-    }
-    String name = new String(words.get(1).getBytes(ISO_8859_1), UTF_8);
-    return user(name, words.subList(2, words.size()));
-  }
-
-  private AclUser user(String name, List<String> words) {
-    AclUser user = rules.newUser(name);
-    UserRules.merge(words).forEach(rule -> rules.apply(user, rule));
-    return user;
-  }
-
   /** Defines a user anew, from a directive of the configuration. */
   void define(String name, List<String> words) {
-    users.put(name, user(name, words));
+    users.put(name, rules.user(name, words));
     usersChanged();
   }
 

@@ -14,9 +14,22 @@ final class AclFile {
 
   private AclFile() {}
 
-  /** Its lines, one character per byte. */
-  static List<String> read(Path file) throws IOException {
-    return Arrays.asList(Files.readString(file, ISO_8859_1).split("\n", -1));
+  /**
+   * Its lines, one character per byte.
+   *
+   * @throws IllegalArgumentException with a sentence for the user
+   */
+  static List<String> read(Path file) {
+    try {
+      return Arrays.asList(Files.readString(file, ISO_8859_1).split("\n", -1));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "Error loading ACLs, opening file '" + file + "': " + reason(e), e);
+    }
+  }
+
+  static String reason(IOException e) {
+    return e.getClass().getSimpleName().replace("Exception", "") + " " + e.getMessage();
   }
 
   static void write(Path file, List<String> lines) throws IOException {

@@ -5,6 +5,7 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.Registry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,13 +72,19 @@ public final class AclSettings {
    */
   private void ignoreDirectives() {
     List<String> names = users.defined().stream().map(words -> words.get(0)).toList();
-    if (names.contains("default")) {
+    requireLeftovers(names);
+    if (!names.isEmpty()) {
       log.warn(
           "users come from {}; the user directives of the configuration, for {}, are ignored, and"
               + " go with the next CONFIG REWRITE",
           file.value(),
           names);
-    } else if (!names.isEmpty()) {
+    }
+  }
+
+  /** Refuses user directives beside an aclfile that somebody else has written. */
+  static void requireLeftovers(Collection<String> names) {
+    if (!names.isEmpty() && !names.contains("default")) {
       throw new IllegalArgumentException(
           "users come either from user directives or from aclfile, not from both");
     }
@@ -89,15 +96,7 @@ public final class AclSettings {
    * @throws IllegalArgumentException with a sentence for the user; nothing has changed then
    */
   public void load(Acl acl) {
-    Path path = path();
-    List<String> lines;
-    try {
-      lines = AclFile.read(path);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(
-          "Error loading ACLs, opening file '" + file.value() + "': " + reason(e), e);
-    }
-    acl.load(lines, file.value());
+    acl.load(AclFile.read(path()), file.value());
   }
 
   /** Writes all users into the file; throws as {@link #load} does. */
@@ -107,7 +106,7 @@ public final class AclSettings {
       AclFile.write(path, acl.lines());
     } catch (IOException e) {
       throw new IllegalArgumentException(
-          "There was an error trying to save the ACLs: " + reason(e), e);
+          "There was an error trying to save the ACLs: " + AclFile.reason(e), e);
     }
   }
 
@@ -121,9 +120,5 @@ public final class AclSettings {
       throw new IllegalArgumentException(NO_FILE);
     }
     return Path.of(file.value());
-  }
-
-  private static String reason(IOException e) {
-    return e.getClass().getSimpleName().replace("Exception", "") + " " + e.getMessage();
   }
 }

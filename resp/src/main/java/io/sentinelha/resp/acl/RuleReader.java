@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.server.CommandTable;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -46,10 +48,26 @@ public final class RuleReader {
    * @throws IllegalArgumentException with Redis' words if one cannot be read
    */
   public Login read(String name, List<String> words) {
-    AclUser user = rules.newUser(name);
-    UserRules.merge(words.stream().map(RuleReader::latin).toList())
-        .forEach(rule -> rules.apply(user, rule));
+    AclUser user = rules.user(name, words.stream().map(RuleReader::latin).toList());
     return new Login(user.enabled, user.noPassword, user.hashes);
+  }
+
+  /**
+   * Reads an aclfile.
+   *
+   * @throws IllegalArgumentException with the words of a server that does not start with it
+   */
+  public void read(Path file) {
+    var unused = rules.users(AclFile.read(file), file.toString());
+  }
+
+  /**
+   * Looks at the users whom directives define beside an aclfile.
+   *
+   * @throws IllegalArgumentException as {@link #read(Path)}
+   */
+  public static void requireNoneBesideFile(Collection<String> names) {
+    AclSettings.requireLeftovers(names);
   }
 
   static String latin(String text) {

@@ -1,6 +1,7 @@
 package io.sentinelha.resp.acl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.server.CommandTable;
 import java.security.MessageDigest;
@@ -9,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
@@ -74,6 +77,55 @@ final class UserRules {
   private static String firstWord(String text) {
     int blank = text.indexOf(' ');
     return blank < 0 ? text : text.substring(0, blank);
+  }
+
+  /** A new user with some rules. */
+  AclUser user(String name, List<String> words) {
+    AclUser user = newUser(name);
+    merge(words).forEach(rule -> apply(user, rule));
+    return user;
+  }
+
+  /**
+   * The users of some lines, by name.
+   *
+   * @param lines {@code user NAME RULES}, one character per byte; blank ones are skipped
+   * @param origin of the lines, for messages
+   * @throws IllegalArgumentException telling all that is wrong
+   */
+  Map<String, AclUser> users(List<String> lines, String origin) {
+    Map<String, AclUser> users = new TreeMap<>();
+    List<String> problems = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (!line.isEmpty()) {
+        try {
+          AclUser user = user(line);
+          if (users.put(user.name(), user) != null) {
+            throw new IllegalArgumentException(
+                "WARNING: user '" + user.name() + "' found more than once");
+          }
+        } catch (IllegalArgumentException e) {
+          problems.add(origin + ":" + (i + 1) + ": " + e.getMessage() + ". ");
+        }
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(
+          String.join("", problems)
+              + "WARNING: ACL errors detected, no change to the previously active ACL rules was"
+              + " performed");
+    }
+    return users;
+  }
+
+  private AclUser user(String line) {
+    List<String> words = List.of(line.split(" +"));
+    if (!words.get(0).equals("user") || words.size() < 2) {
+      throw new IllegalArgumentException("should start with user keyword followed by the username");
+    }
+    String name = new String(words.get(1).getBytes(ISO_8859_1), UTF_8);
+    return user(name, words.subList(2, words.size()));
   }
 
   /** Applies a rule. */
