@@ -47,6 +47,10 @@ public final class Slips {
 
   /** What is the matter with a first word that no directive has; empty when it can be read. */
   public static Optional<String> inName(String word) {
+    int end = visiblePart(word).length();
+    if (end < word.length() && word.charAt(end) == '=') {
+      return Optional.of("has '=' behind it where a blank belongs");
+    }
     OptionalInt invisible = invisible(word);
     return invisible.isEmpty()
         ? Optional.empty()
@@ -56,10 +60,12 @@ public final class Slips {
                 + ") behind it where a blank belongs");
   }
 
-  /** A word up to the first character that cannot be seen: a secret may follow. */
+  /** A word up to the first character that cannot be seen, or to '=': a secret may follow. */
   public static String visiblePart(String word) {
     int end = 0;
-    while (end < word.length() && INVISIBLE.indexOf(word.charAt(end)) < 0) {
+    while (end < word.length()
+        && word.charAt(end) != '='
+        && INVISIBLE.indexOf(word.charAt(end)) < 0) {
       end++;
     }
     return word.substring(0, end);
