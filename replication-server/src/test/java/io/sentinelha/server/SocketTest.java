@@ -1,9 +1,11 @@
 package io.sentinelha.server;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.config.ServerConfig;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,6 +42,20 @@ final class SocketTest {
   void close() throws Exception {
     for (AutoCloseable each : open) {
       each.close();
+    }
+  }
+
+  @Test
+  void whoeverComesFromThisMachineIsLocalOverIpv6Too() throws Exception {
+    int listening = FreePorts.next();
+    start("--port", Integer.toString(listening), "--enable-debug-command", "local");
+    for (String address : List.of("127.0.0.1", "::1")) {
+      try (Socket socket = new Socket(address, listening)) {
+        socket.getOutputStream().write("DEBUG SLEEP 0\r\nQUIT\r\n".getBytes(US_ASCII));
+        assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+            .as(address)
+            .isEqualTo("+OK\r\n+OK\r\n");
+      }
     }
   }
 
@@ -151,10 +167,14 @@ final class SocketTest {
     assertThat(one.call("CLIENT", "PAUSE", "1000000", "WRITE")).isEqualTo("+OK\r\n");
     other.send("SET", "k", "v");
     other.send("GET", "k");
+    RawClient speaker = client();
+    speaker.send("PUBLISH", "c", "it would reach the replicas");
     assertThat(one.call("GET", "k")).isEqualTo("$-1\r\n");
+    assertThat(one.call("CLIENT", "LIST")).doesNotContain("cmd=publish");
     assertThat(one.call("CLIENT", "UNPAUSE")).isEqualTo("+OK\r\n");
     assertThat(other.receive()).isEqualTo("+OK\r\n");
     assertThat(other.receive()).isEqualTo("$1\r\nv\r\n");
+    assertThat(speaker.receive()).isEqualTo(":0\r\n");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.resp.server.loop.Transport;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import java.io.IOException;
@@ -62,10 +63,12 @@ final class ConfigCommands {
 
   /** Whether a client may what is allowed to all ({@code yes}), to local ones, or to none. */
   static boolean isAllowed(Call call, String whom) {
-    return whom.equals("yes")
-        || (whom.equals("local")
-            && (call.client().transport().isUnix()
-                || call.client().transport().remote().startsWith("127.")));
+    return whom.equals("yes") || (whom.equals("local") && isLocal(call.client().transport()));
+  }
+
+  private static boolean isLocal(Transport transport) {
+    String remote = transport.remote();
+    return transport.isUnix() || remote.startsWith("127.") || remote.startsWith("[::1]:");
   }
 
   private void set(Call call) {
@@ -123,7 +126,7 @@ final class ConfigCommands {
     try {
       file.rewrite(call.engine().settings());
     } catch (IOException e) {
-      log.warn("CONFIG REWRITE failed", e);
+      log.warn("CONFIG REWRITE failed: {}", e.toString());
       throw CommandError.of("ERR Rewriting config file: " + e.getMessage());
     }
     call.reply().ok();
