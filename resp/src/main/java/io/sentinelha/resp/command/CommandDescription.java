@@ -18,10 +18,9 @@ final class CommandDescription {
   static void info(Command command, Reply reply) {
     reply.array(10);
     reply.bulk(command.fullName()).integer(command.arity());
-    reply.set(command.flags().size());
-    for (CommandFlag flag : command.flags()) {
-      reply.simple(flag.word());
-    }
+    List<CommandFlag> flags = command.flags().stream().filter(CommandFlag::isShown).toList();
+    reply.set(flags.size());
+    flags.forEach(flag -> reply.simple(flag.word()));
     command.legacyKeys().forEach(reply::integer);
     reply.set(command.categories().size());
     command.categories().forEach(category -> reply.simple("@" + category.word()));

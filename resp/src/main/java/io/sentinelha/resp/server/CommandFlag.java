@@ -17,6 +17,7 @@ public enum CommandFlag {
   FAST("fast"),
   /** May be run before the client has authenticated. */
   NO_AUTH("no_auth"),
+  /** Changes what replicas get without being a write; not told to clients, as by Redis. */
   MAY_REPLICATE("may_replicate"),
   NO_MANDATORY_KEYS("no_mandatory_keys"),
   NO_ASYNC_LOADING("no_async_loading"),
@@ -28,6 +29,11 @@ public enum CommandFlag {
 
   CommandFlag(String word) {
     this.word = word;
+  }
+
+  /** Whether COMMAND INFO tells of it. */
+  public boolean isShown() {
+    return this != MAY_REPLICATE;
   }
 
   /** As on the wire. */
