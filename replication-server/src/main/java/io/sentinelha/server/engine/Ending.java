@@ -32,6 +32,11 @@ public final class Ending {
     return pending != null;
   }
 
+  /** Whether a client has ordered the end and waits for it. */
+  public boolean isAwaitedBy(Client client) {
+    return pending != null && callers.contains(client);
+  }
+
   /** For how long that may still take. */
   public long millisLeft() {
     return pending == null || delay == null ? 0 : delay.millisLeft();
@@ -58,7 +63,7 @@ public final class Ending {
       if (pending != null) {
         return null;
       }
-      if (waiting.begin(this::ready)) {
+      if (waiting.begin(wish, this::ready)) {
         pending = wish;
         return null;
       }

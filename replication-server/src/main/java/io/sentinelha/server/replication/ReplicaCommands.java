@@ -45,6 +45,7 @@ final class ReplicaCommands {
     registry
         .table(ReplicaCommands.class, "replica.txt")
         .on("replication|fence", this::fence)
+        .on("replication|unfence", this::unfence)
         .on("replication|help", ReplicaCommands::help);
   }
 
@@ -107,8 +108,7 @@ final class ReplicaCommands {
     call.reply().ok();
   }
 
-  /** REPLICATION FENCE epoch. */
-  private void fence(Call call) {
+  private long epochOf(Call call) {
     long epoch = call.args().number(2);
     if (epoch < 1) {
       throw CommandError.of("ERR an epoch is a positive number");
@@ -117,10 +117,33 @@ final class ReplicaCommands {
       throw CommandError.of(
           "NOTREPLICA This server follows nobody, so there is nothing to fence it from");
     }
+    return epoch;
+  }
+
+  private CommandError stale(long epoch) {
+    long last = upstream.fencing().epoch();
+    return CommandError.of(
+        "STALEEPOCH Epoch " + epoch + " is over: this replica was fenced in " + last);
+  }
+
+  /** REPLICATION UNFENCE epoch: goes on as before, unless somebody else has fenced it since. */
+  private void unfence(Call call) {
+    long epoch = epochOf(call);
+    if (upstream.fencing().isUp()) {
+      if (epoch < upstream.fencing().epoch()) {
+        throw stale(epoch);
+      }
+      upstream.unfence();
+    }
+    call.reply().ok();
+  }
+
+  /** REPLICATION FENCE epoch. */
+  private void fence(Call call) {
+    long epoch = epochOf(call);
     Fencing now = upstream.fencing();
     if (epoch < now.epoch() || (epoch == now.epoch() && !now.isUp())) {
-      throw CommandError.of(
-          "STALEEPOCH Epoch " + epoch + " is over: this replica was fenced in " + now.epoch());
+      throw stale(epoch);
     }
     if (epoch > now.epoch()) {
       try {
@@ -139,6 +162,8 @@ final class ReplicaCommands {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "FENCE <epoch>",
       "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
+      "UNFENCE <epoch>",
+      "    Follow the former master again, unless a fence of a later epoch is up.",
       "HELP",
       "    Print this help."
     };

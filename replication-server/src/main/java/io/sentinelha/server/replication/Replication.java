@@ -82,6 +82,8 @@ public final class Replication implements CommandFamily {
     Replicas replicas = all.replicas();
     ReplicaWaits waits = new ReplicaWaits(engine, settings, replicas, acks);
     ShutdownWait shutdown = new ShutdownWait(engine, settings, all.history(), all.own(), replicas);
+    HandOverWait handOver =
+        new HandOverWait(engine, settings, new Supervisors(engine), replicas, shutdown);
     Continuity continuity = new Continuity(all, settings);
     Upkeep upkeep = new Upkeep(all, settings);
     settings.syncReplicas.onChange(synced::switched);
@@ -95,13 +97,15 @@ public final class Replication implements CommandFamily {
     replicas.onAck(all.failover()::check);
     registry
         .on("wait", waits::waitForReplicas)
-        .endDelay(shutdown)
+        .endDelay(handOver)
         .beforeStart(() -> continuity.register(persistence))
         .beforeStart(synced::switched)
         .cron(upkeep::cron)
         .cron(synced::check)
         .onRole(isReplica -> synced.changedRole())
         .cron(shutdown::check)
+        .cron(handOver::check)
+        .onRole(handOver::changedRole)
         .cron(all.failover()::check)
         .endOfTurn(acks::endOfTurn)
         .endOfTurn(replicas::endOfTurn);

@@ -28,6 +28,9 @@ final class ReplicationSettings {
   final LongSetting maxLag = LongSetting.of("min-replicas-max-lag", 10, 0, MOST);
   final LongSetting shutdownTimeout = LongSetting.of("shutdown-timeout", 10, 0, MOST);
 
+  /** Whether a master has its supervisors make another one before it ends. */
+  final BoolSetting handsOver = new BoolSetting("hand-over-on-shutdown", true);
+
   /** Replicas that must have a write before its reply leaves; 0 = none. */
   final LongSetting syncReplicas = LongSetting.of("sync-replicas", 0, 0, MOST);
 
@@ -86,6 +89,7 @@ final class ReplicationSettings {
             minReplicas,
             maxLag,
             shutdownTimeout,
+            handsOver,
             syncReplicas,
             syncTimeout,
             timeout,

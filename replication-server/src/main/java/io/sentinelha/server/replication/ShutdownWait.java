@@ -1,6 +1,7 @@
 package io.sentinelha.server.replication;
 
 import io.sentinelha.server.engine.EndDelay;
+import io.sentinelha.server.engine.EndStep;
 import io.sentinelha.server.engine.Engine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class ShutdownWait implements EndDelay {
   }
 
   @Override
-  public boolean begin(Runnable ready) {
+  public boolean begin(EndStep.Wish wish, Runnable ready) {
     wantedOffset = history.offset();
     if (engine.isReplica() || settings.shutdownTimeout.value() == 0 || lagging().isEmpty()) {
       return false;

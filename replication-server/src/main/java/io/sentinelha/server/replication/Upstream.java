@@ -169,8 +169,10 @@ final class Upstream implements MasterLinkOwner {
     boolean wasMaster = !engine.isReplica();
     drop();
     for (Client client : engine.blocking().all()) {
-      engine.blocking().unblock(client, UNBLOCKED);
-      client.closeAfterReply();
+      if (!engine.ending().isAwaitedBy(client)) {
+        engine.blocking().unblock(client, UNBLOCKED);
+        client.closeAfterReply();
+      }
     }
     engine.replica(true);
     if (wasMaster) {
@@ -226,6 +228,13 @@ final class Upstream implements MasterLinkOwner {
             + " to follow",
         epoch,
         owner.parts().history().offset());
+  }
+
+  /** Goes on with the master that was followed before the fence. */
+  void unfence() {
+    fencing.lift();
+    retries.reset();
+    connectSoon();
   }
 
   private void drop() {

@@ -63,6 +63,8 @@ final class AppendedHistoryTest {
       master.line("SELECT 0");
       master.line("EXEC");
     }
+    // What expires later would be written behind a copy of the files that is made now.
+    Node.until(() -> master.info("db0").contains("expires=0"));
   }
 
   /** What has expired goes at its own time on each. */

@@ -60,6 +60,17 @@ final class FenceTest {
   }
 
   @Test
+  void whoeverPutTheFenceUpCanLiftItUnlessAnotherCameSince() throws Exception {
+    replica.line("REPLICATION FENCE 4");
+    assertThat(replica.line("REPLICATION UNFENCE 3")).startsWith("-STALEEPOCH Epoch 3 is over");
+    assertThat(replica.info("replication_fenced_epoch")).isEqualTo("4");
+    assertThat(replica.line("REPLICATION UNFENCE 4")).isEqualTo("+OK\r\n");
+    assertThat(replica.info("replication_fenced_epoch")).isEmpty();
+    assertThat(master.accept().greet()).isEqualTo("PSYNC " + ID + " 1001");
+    assertThat(replica.line("REPLICATION UNFENCE 1")).isEqualTo("+OK\r\n");
+  }
+
+  @Test
   void epochsOnlyRise() throws Exception {
     assertThat(replica.line("REPLICATION FENCE 3")).isEqualTo(ANSWER + "3\r\n");
     assertThat(replica.line("REPLICATION FENCE 2")).startsWith("-STALEEPOCH Epoch 2 is over");

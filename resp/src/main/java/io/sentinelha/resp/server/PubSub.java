@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.Reply;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,6 +55,7 @@ public final class PubSub {
   private final Map<Bytes, Set<Client>> channels = new LinkedHashMap<>();
   private final Map<Bytes, Set<Client>> shards = new LinkedHashMap<>();
   private final Map<Bytes, Pattern> patterns = new LinkedHashMap<>();
+  private final Map<Bytes, Consumer<byte[]>> ownEars = new HashMap<>();
 
   PubSub() {}
 
@@ -125,8 +127,17 @@ public final class PubSub {
     reply.mute(muted);
   }
 
+  /** Lets the server itself hear what is published on a channel; it counts as no subscriber. */
+  public void overhear(Bytes channel, Consumer<byte[]> listener) {
+    ownEars.put(channel, listener);
+  }
+
   /** Delivers a message; returns how many deliveries that were. */
   public int publish(Bytes channel, byte[] message) {
+    Consumer<byte[]> own = ownEars.get(channel);
+    if (own != null) {
+      own.accept(message);
+    }
     byte[] name = channel.toArray();
     int receivers = 0;
     Set<Client> direct = channels.get(channel);
