@@ -1,0 +1,178 @@
+package io.sentinelha.quorum.roster;
+
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeSet;
+
+/**
+ * One version of the list of members.
+ *
+ * @param cluster the id that its founders gave it; empty before there is a list
+ * @param version counted from 1; 0 when there is no list yet
+ * @param electorate the version in which the voters last changed
+ * @param floor the last epoch in which votes among earlier voters may have been given: there will
+ *     be no more votes in it
+ * @param members in the order in which they came
+ * @param plain by id, those who vote without being members: redis-sentinels, and whom they may
+ *     still count although they were removed
+ * @param removed the last of those who were members, the latest at the end
+ * @param shared what else the members agree on, by key
+ */
+public record Roster(
+    String cluster,
+    long version,
+    long electorate,
+    Epoch floor,
+    List<Member> members,
+    List<String> plain,
+    List<Tombstone> removed,
+    SortedMap<String, String> shared) {
+
+  /** Before there is one. */
+  public static final Roster NONE =
+      new Roster(
+          "", 0, 0, Epoch.ZERO, List.of(), List.of(), List.of(), Collections.emptySortedMap());
+
+  /** More members than anybody needs make every election slower. */
+  public static final int MOST_MEMBERS = 99;
+
+  private static final int REMEMBERED = 64;
+
+  public Roster {
+    members = List.copyOf(members);
+    plain = List.copyOf(plain);
+    removed = List.copyOf(removed);
+    shared = Collections.unmodifiableSortedMap(shared);
+  }
+
+  public boolean exists() {
+    return version > 0;
+  }
+
+  public Optional<Member> member(String id) {
+    return members.stream().filter(m -> m.id().equals(id)).findFirst();
+  }
+
+  public Optional<Member> named(NodeName name) {
+    return members.stream().filter(m -> m.name().equals(name)).findFirst();
+  }
+
+  public boolean has(String id) {
+    return member(id).isPresent();
+  }
+
+  /** Why somebody who was a member is none; empty when that is not known any more. */
+  public Optional<Tombstone> tombstone(String id) {
+    return removed.stream().filter(t -> t.member().id().equals(id)).reduce((a, b) -> b);
+  }
+
+  /** Whether supervisors vote here that know nothing of this list. */
+  public boolean isMixed() {
+    return !plain.isEmpty();
+  }
+
+  /** How many must agree to the next version. */
+  public int majority() {
+    return Ballot.majority(members.size());
+  }
+
+  /** Why a change would make no sense now; empty when it would. */
+  public Optional<String> objection(Change change) {
+    if (change instanceof Change.Found) {
+      return exists() ? Optional.of("the cluster exists") : Optional.empty();
+    }
+    if (!exists()) {
+      return Optional.of("there is no cluster yet");
+    }
+    if (change instanceof Change.Add add) {
+      if (has(add.member().id())) {
+        return Optional.of(add.member().name() + " is a member already");
+      }
+      boolean replaces = named(add.member().name()).isPresent();
+      return members.size() >= MOST_MEMBERS && !replaces
+          ? Optional.of("a cluster has at most " + MOST_MEMBERS + " members")
+          : Optional.empty();
+    }
+    if (change instanceof Change.Count count) {
+      return has(count.id()) || plain.contains(count.id())
+          ? Optional.of("it is counted already")
+          : plain.size() >= MOST_MEMBERS
+              ? Optional.of("no more than " + MOST_MEMBERS + " others are counted")
+              : Optional.empty();
+    }
+    if (change instanceof Change.Forget forget) {
+      return plain.contains(forget.id()) ? Optional.empty() : Optional.of("it is not counted");
+    }
+    if (change instanceof Change.Remove remove) {
+      if (!has(remove.id())) {
+        return Optional.of("it is no member");
+      }
+      return members.size() == 1 ? Optional.of("it is the only member") : Optional.empty();
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The next version.
+   *
+   * @param at the highest epoch in which one of those who agreed has voted
+   * @throws IllegalArgumentException if the change makes no sense now
+   */
+  public Roster with(Change change, Epoch at) {
+    objection(change)
+        .ifPresent(
+            why -> {
+              throw new IllegalArgumentException(why + ": " + change);
+            });
+    long next = version + 1;
+    if (change instanceof Change.Found found) {
+      return new Roster(
+          found.cluster(),
+          next,
+          next,
+          at.max(floor),
+          found.members(),
+          List.of(),
+          List.of(),
+          found.shared());
+    }
+    if (change instanceof Change.Share share) {
+      return new Roster(
+          cluster, next, electorate, floor, members, plain, removed, share.in(shared));
+    }
+    List<Member> after = new ArrayList<>(members);
+    List<Tombstone> gone = new ArrayList<>(removed);
+    TreeSet<String> others = new TreeSet<>(plain);
+    if (change instanceof Change.Add add) {
+      named(add.member().name()).ifPresent(m -> bury(m, Removal.REPLACED, next, after, gone));
+      after.add(add.member());
+      others.remove(add.member().id());
+    } else if (change instanceof Change.Remove remove) {
+      member(remove.id()).ifPresent(m -> bury(m, remove.why(), next, after, gone));
+    } else if (change instanceof Change.Count count) {
+      others.add(count.id());
+    } else if (change instanceof Change.Forget forget) {
+      others.remove(forget.id());
+    }
+    if (isMixed()) { // Redis Sentinel forgets nobody by itself.
+      members.stream().map(Member::id).filter(id -> !isIn(after, id)).forEach(others::add);
+    }
+    List<Tombstone> kept = gone.subList(Math.max(0, gone.size() - REMEMBERED), gone.size());
+    return new Roster(cluster, next, next, at.max(floor), after, List.copyOf(others), kept, shared);
+  }
+
+  private static boolean isIn(List<Member> members, String id) {
+    return members.stream().anyMatch(member -> member.id().equals(id));
+  }
+
+  private static void bury(
+      Member member, Removal why, long version, List<Member> members, List<Tombstone> gone) {
+    members.remove(member);
+    gone.add(new Tombstone(member, version, why));
+  }
+}
