@@ -1,0 +1,156 @@
+package io.sentinelha.core.bus;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.resp.net.Listeners;
+import io.sentinelha.resp.server.ListenException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Where other nodes reach this one: at the port that its name leads to. */
+final class Entrance implements AutoCloseable {
+
+  private static final List<String> EVERYWHERE = List.of("*", "-::*");
+
+  private final Terms terms;
+  private final List<String> bind;
+  private final Function<NodeName, Connection.Owner> owners;
+  private final Unproved unproved;
+  private List<Channel> listeners = List.of();
+  private @Nullable Registration registration;
+  private @Nullable PortMapper mapper;
+  private boolean isClosed;
+
+  /**
+   * One that is not open yet.
+   *
+   * @param bind entries of the directive bind; none for all addresses
+   * @param owners who talks to a node that is let in
+   */
+  Entrance(Terms terms, List<String> bind, Function<NodeName, Connection.Owner> owners) {
+    this.terms = terms;
+    this.bind = bind.isEmpty() ? EVERYWHERE : List.copyOf(bind);
+    this.owners = owners;
+    this.unproved = new Unproved(terms.limits().mostUnproved());
+  }
+
+  /**
+   * Listens; not on the bus' thread.
+   *
+   * @throws IOException with a sentence for the user
+   */
+  void open() throws IOException {
+    BusPorts ports = terms.settings().ports();
+    NodeName self = terms.settings().self();
+    if (!Places.isMapped(ports, self)) {
+      listenByName(ports, self);
+      return;
+    }
+    listenInRange(ports);
+    registration =
+        Registration.open(
+            ports.mapper(), self.name(), port(), terms.limits().greeting(), this::startMapper);
+  }
+
+  private void listenByName(BusPorts ports, NodeName self) throws IOException {
+    int port = Places.port(ports, self);
+    try {
+      listen(port);
+    } catch (ListenException e) {
+      if (!isInUse(e)) {
+        throw e;
+      }
+      throw new IOException(
+          "port "
+              + port
+              + " is in use: the name "
+              + self
+              + " leads there"
+              + (self.port() == 0
+                  ? " (" + ports.base() + " and the number at the end of " + self.name() + ")"
+                  : "")
+              + "; stop the other program, or give this node another "
+              + (self.port() == 0 ? "number" : "port"),
+          e);
+    }
+  }
+
+  private void listenInRange(BusPorts ports) throws IOException {
+    for (int port = ports.lowest(); port <= ports.highest(); port++) {
+      try {
+        listen(port);
+        return;
+      } catch (ListenException e) {
+        if (!isInUse(e)) {
+          throw e;
+        }
+      }
+    }
+    throw new IOException(
+        "all ports from "
+            + ports.lowest()
+            + " to "
+            + ports.highest()
+            + " are in use: raise cluster.listen-max");
+  }
+
+  private static boolean isInUse(ListenException e) {
+    return String.valueOf(e.getMessage()).contains("in use");
+  }
+
+  private void listen(int port) throws ListenException {
+    ServerBootstrap bootstrap =
+        new ServerBootstrap()
+            .group(terms.group())
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    unproved.add(channel);
+                    terms
+                        .certificates()
+                        .ifPresent(tls -> channel.pipeline().addLast(tls.listening(channel)));
+                    channel
+                        .pipeline()
+                        .addLast(new Frames(), new ListeningEnd(terms, unproved, owners));
+                  }
+                });
+    listeners = Listeners.open(terms.group(), bootstrap, bind, port);
+  }
+
+  /** Where it listens. */
+  int port() {
+    return ((InetSocketAddress) listeners.get(0).localAddress()).getPort();
+  }
+
+  /** This host had no port mapper; called whenever that is so. */
+  private synchronized void startMapper() throws IOException {
+    if (isClosed) {
+      throw new IOException("the bus is closed");
+    }
+    mapper = PortMapper.open(terms.group(), bind, terms.settings().ports().mapper());
+  }
+
+  @Override
+  public synchronized void close() {
+    isClosed = true;
+    if (registration != null) {
+      registration.close();
+    }
+    if (mapper != null) {
+      mapper.close();
+    }
+    listeners.forEach(channel -> channel.close().awaitUninterruptibly());
+    // Not left to the end of the loop: one that ends at once may leave connections open.
+    terms.loop().submit(unproved::close).awaitUninterruptibly();
+  }
+}

@@ -1,0 +1,30 @@
+package io.sentinelha.core.bus;
+
+import java.security.GeneralSecurityException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** HMAC-SHA256, which every Java has. */
+final class Hmac {
+
+  static final int LENGTH = 32;
+
+  private static final String NAME = "HmacSHA256";
+
+  private Hmac() {}
+
+  /**
+   * Ready for the first byte; ready again after each result.
+   *
+   * @param key at least a byte
+   */
+  static Mac by(byte[] key) {
+    try {
+      Mac mac = Mac.getInstance(NAME);
+      mac.init(new SecretKeySpec(key, NAME));
+      return mac;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java has no " + NAME, e);
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.sentinelha.core.bus;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.util.concurrent.Future;
+import io.sentinelha.quorum.roster.NodeName;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One other node: what waits for it, and the connections to it. Once something was to be sent to it
+ * there is always a connection, or an attempt to make one.
+ *
+ * <p>Two nodes that call each other at once have two connections, and both stay. What is sent takes
+ * the newest: whoever makes another one has lost the older ones, perhaps unnoticed by us.
+ */
+final class Peer implements Connection.Owner {
+
+  private static final Logger log = LoggerFactory.getLogger(Peer.class);
+
+  /** Two from a crossing, and one of each that the other end has given up. */
+  private static final int MOST_CONNECTIONS = 4;
+
+  private final NodeName node;
+  private final Terms terms;
+  private final Routes routes;
+  private final Bus.Owner owner;
+  private final BiConsumer<NodeName, Peer> unused;
+  private final Outbox outbox;
+  private final Deque<Connection> connections = new ArrayDeque<>();
+  private volatile boolean isWanted;
+  private @Nullable Call call;
+  private @Nullable Future<?> retry;
+  private long delayNanos;
+  private String told = "";
+  private boolean isOver;
+
+  /**
+   * A node without connections.
+   *
+   * @param unused runs when the last connection has ended and nobody has ever sent anything
+   */
+  Peer(
+      NodeName node,
+      Terms terms,
+      Routes routes,
+      Bus.Owner owner,
+      BiConsumer<NodeName, Peer> unused) {
+    this.node = node;
+    this.terms = terms;
+    this.routes = routes;
+    this.owner = owner;
+    this.unused = unused;
+    this.outbox = new Outbox(terms.limits().mostQueued());
+    this.delayNanos = terms.limits().firstRetry().toNanos();
+  }
+
+  // --- On any thread ---
+
+  /** From now on there is to be a connection. */
+  void want() {
+    isWanted = true;
+  }
+
+  boolean isWanted() {
+    return isWanted;
+  }
+
+  /** Whether {@link #wake} must be called. */
+  boolean add(byte[] message) {
+    return outbox.add(message);
+  }
+
+  // --- On the bus' thread ---
+
+  /** Something waits to be sent. */
+  void wake() {
+    if (isOver) {
+      return;
+    }
+    if (connections.isEmpty()) {
+      connect();
+    } else {
+      writable();
+    }
+  }
+
+  private void connect() {
+    if (!isTrying()) {
+      call = new Call(terms, routes, node, this, this::failed);
+      call.begin();
+    }
+  }
+
+  private boolean isTrying() {
+    return retry != null || (call != null && !call.isOver());
+  }
+
+  private void failed(String why) {
+    if (isOver || !connections.isEmpty()) {
+      return; // It has called us meanwhile.
+    }
+    retryLater();
+    if (!why.equals(told)) {
+      told = why;
+      try {
+        owner.unreachable(node, why);
+      } catch (RuntimeException e) {
+        log.error("a node that cannot be reached could not be dealt with", e);
+      }
+    }
+  }
+
+  /** Up to half as long again: those who have lost each other do not all call at once. */
+  private void retryLater() {
+    long jitter = terms.random().nextLong(delayNanos / 2 + 1);
+    retry = terms.loop().schedule(this::again, delayNanos + jitter, TimeUnit.NANOSECONDS);
+    delayNanos = Math.min(2 * delayNanos, terms.limits().longestRetry().toNanos());
+  }
+
+  private void again() {
+    retry = null;
+    if (!isOver && connections.isEmpty()) {
+      connect();
+    }
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
+  public void agreed(Connection connection) {
+    if (isOver) {
+      var unused = connection.leave();
+      return;
+    }
+    told = "";
+    connections.addFirst(connection);
+    if (connections.size() > MOST_CONNECTIONS) {
+      var unused = connections.removeLast().leave();
+    }
+    writable();
+  }
+
+  @Override
+  public void heard(byte[] message) {
+    if (isOver) {
+      return;
+    }
+    try {
+      owner.heard(node, message);
+    } catch (RuntimeException e) {
+      log.atError().addKeyValue("from", node).setCause(e).log("a message could not be dealt with");
+    }
+  }
+
+  @Override
+  public void writable() {
+    Connection newest = connections.peekFirst();
+    if (newest == null) {
+      return;
+    }
+    while (newest.isWritable()) {
+      byte[] message = outbox.poll();
+      if (message == null) {
+        break;
+      }
+      newest.write(message);
+    }
+    newest.flush();
+  }
+
+  @Override
+  public void ended(Connection connection) {
+    connections.remove(connection);
+    if (isOver || !connections.isEmpty()) {
+      return;
+    }
+    if (!isWanted) {
+      unused.accept(node, this);
+      return;
+    }
+    if (connection.hasHeard()) {
+      delayNanos = terms.limits().firstRetry().toNanos();
+    }
+    if (!isTrying()) {
+      retryLater();
+    }
+  }
+
+  /**
+   * Sends what can still be sent, and ends all connections.
+   *
+   * @return done when they have ended, which is soon
+   */
+  List<ChannelFuture> end() {
+    isOver = true;
+    if (call != null) {
+      call.cancel();
+    }
+    if (retry != null) {
+      retry.cancel(false);
+    }
+    Connection newest = connections.peekFirst();
+    if (newest != null) {
+      for (byte[] message = outbox.poll(); message != null; message = outbox.poll()) {
+        newest.write(message);
+      }
+    }
+    List<ChannelFuture> leaving = connections.stream().map(Connection::leave).toList();
+    connections.clear();
+    return leaving;
+  }
+}

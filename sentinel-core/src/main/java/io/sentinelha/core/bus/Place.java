@@ -1,0 +1,133 @@
+package io.sentinelha.core.bus;
+
+import io.sentinelha.quorum.roster.NodeName;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import javax.net.ssl.SSLException;
+
+/**
+ * Where a node should listen, and the sentences that say why it cannot be reached there: what was
+ * seen, and what to do.
+ *
+ * @param node whom we look for
+ * @param address of its host, one of perhaps several
+ */
+record Place(NodeName node, InetAddress address, int port) {
+
+  private static final int LONGEST_REASON = 200;
+
+  InetSocketAddress socket() {
+    return new InetSocketAddress(address, port);
+  }
+
+  /** Host and port, and the address too where the host has a name. */
+  @Override
+  public String toString() {
+    String host = node.host();
+    String ip = address.getHostAddress();
+    if (host.indexOf(':') >= 0) {
+      return "[" + host + "]:" + port;
+    }
+    return host + ":" + port + (host.equals(ip) ? "" : " (" + ip + ")");
+  }
+
+  /** Why no connection could be made. */
+  String unconnected(Throwable failure, Duration limit) {
+    String text = String.valueOf(failure.getMessage());
+    if (text.contains("refused")) {
+      return this
+          + " refuses connections: start the supervisor there, and check that its name is "
+          + node
+          + ", for the port follows from the name";
+    }
+    if (failure instanceof io.netty.channel.ConnectTimeoutException || text.contains("timed out")) {
+      return this
+          + " does not answer within "
+          + limit.toMillis()
+          + " ms: check that the host is up and that no firewall closes the port";
+    }
+    return this
+        + " cannot be reached: "
+        + text.replaceFirst("^.*failed: ", "").replaceFirst(": [^:]*/.*", "")
+        + "; check the network";
+  }
+
+  String silent(Duration limit) {
+    return this
+        + " accepts connections and says nothing for "
+        + limit.toMillis()
+        + " ms: check that a supervisor listens there, and that both use TLS or neither does";
+  }
+
+  String hungUp() {
+    return this
+        + " accepts connections and hangs up: check that a supervisor listens there, and that both"
+        + " use TLS or neither does";
+  }
+
+  String foreign() {
+    return this
+        + " speaks another protocol: check that a supervisor listens there, and that both use TLS"
+        + " or neither does";
+  }
+
+  String withoutTls(Throwable failure) {
+    return this
+        + ": TLS failed ("
+        + reason(failure)
+        + "): check that both use TLS, and that each trusts who signed the other's certificate";
+  }
+
+  /** In the words of the innermost cause, which says most; TLS may add all that it has read. */
+  static String reason(Throwable failure) {
+    String text = String.valueOf(failure.getMessage());
+    for (Throwable t = failure; t != null; t = t.getCause()) {
+      text = t.getMessage() == null ? text : t.getMessage();
+    }
+    return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
+  }
+
+  /** Whether TLS is at fault. */
+  static boolean isTls(Throwable failure) {
+    for (Throwable t = failure; t != null; t = t.getCause()) {
+      if (t instanceof SSLException) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  String otherSecret() {
+    return this + " refuses us: the secrets differ, set the same cluster.secret on both nodes";
+  }
+
+  String unproved() {
+    return this
+        + " does not know the cluster secret, though it asked for a proof of it: find out who"
+        + " listens there";
+  }
+
+  /** What differs between two nodes that know the same secret. */
+  String otherwise(Verdict verdict, String cluster) {
+    return switch (verdict.outcome()) {
+      case WELCOME -> this + " can be reached";
+      case OTHER_VERSION ->
+          this
+              + " speaks version "
+              + verdict.own()
+              + " of the bus' protocol, this node version "
+              + Greeting.VERSION
+              + ": run the same release on both nodes";
+      case OTHER_CLUSTER ->
+          this
+              + " belongs to the cluster '"
+              + verdict.own()
+              + "', this node to '"
+              + cluster
+              + "': set the same cluster.name on both nodes";
+      case OTHER_NAME ->
+          this + " is called " + verdict.own() + ", not " + node + ": use the name that it has";
+    };
+  }
+}

@@ -1,0 +1,116 @@
+package io.sentinelha.core.bus;
+
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Where nodes listen: the host by this machine's resolver, the port by the name or, if the port
+ * mappers know them, by asking that of the node's host. Waits for answers.
+ */
+final class Places implements Routes.Finder {
+
+  private final BusPorts ports;
+  private final Duration limit;
+
+  /**
+   * For nodes that all have the same rule for ports.
+   *
+   * @param limit of one question to a port mapper
+   */
+  Places(BusPorts ports, Duration limit) {
+    this.ports = ports;
+    this.limit = limit;
+  }
+
+  /** Whether a port mapper is asked for the port of this node. */
+  static boolean isMapped(BusPorts ports, NodeName node) {
+    return ports.mode() == BusPorts.Mode.MAPPER && node.port() == 0;
+  }
+
+  @Override
+  public List<Place> find(NodeName node) throws IOException {
+    boolean isMapped = isMapped(ports, node);
+    int port = isMapped ? ports.mapper() : port(ports, node);
+    InetAddress[] addresses;
+    try {
+      addresses = InetAddress.getAllByName(node.host());
+    } catch (UnknownHostException e) {
+      throw new IOException(
+          node.host()
+              + ":"
+              + port
+              + ": the host name leads nowhere: check the part of "
+              + node
+              + " behind the @, and this machine's DNS",
+          e);
+    }
+    return isMapped
+        ? List.of(ask(node, addresses))
+        : Arrays.stream(addresses).map(address -> new Place(node, address, port)).toList();
+  }
+
+  /**
+   * The port that a name says or leads to.
+   *
+   * @throws IOException when there is no such port, with a sentence for the user
+   */
+  static int port(BusPorts ports, NodeName node) throws IOException {
+    return ports
+        .computed(node)
+        .orElseThrow(
+            () ->
+                new IOException(
+                    node
+                        + ": "
+                        + ports.base()
+                        + " and the number at the end of "
+                        + node.name()
+                        + " lead beyond the last port, 65535: take a smaller number, or name a port"
+                        + " as in "
+                        + new NodeName(node.name(), node.host(), ports.base())));
+  }
+
+  private Place ask(NodeName node, InetAddress... addresses) throws IOException {
+    IOException first = null;
+    for (InetAddress address : addresses) {
+      Place mapper = new Place(node, address, ports.mapper());
+      try {
+        OptionalInt port =
+            Epmd.port(new InetSocketAddress(address, mapper.port()), node.name(), limit);
+        if (port.isPresent()) {
+          return new Place(node, address, port.getAsInt());
+        }
+        throw new IOException(
+            "the port mapper at "
+                + mapper
+                + " does not know "
+                + node.name()
+                + ": start the supervisor there, with the same cluster.port-mode");
+      } catch (ConnectException e) {
+        first = first == null ? unanswered(mapper, "refuses connections", e) : first;
+      } catch (java.net.SocketTimeoutException e) {
+        first = first == null ? unanswered(mapper, "does not answer", e) : first;
+      }
+    }
+    throw first == null ? new IOException(node + " has no address") : first;
+  }
+
+  private static IOException unanswered(Place mapper, String what, IOException cause) {
+    return new IOException(
+        "the port mapper at "
+            + mapper
+            + " "
+            + what
+            + ": start the supervisor there, and let no firewall close the port",
+        cause);
+  }
+}

@@ -1,0 +1,162 @@
+package io.sentinelha.core.bus;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node's name registered with the port mapper of this host. When the mapper ends, the
+ * name is registered with the next one; when there is none, one is started. Connections between
+ * nodes that stand already do not need it.
+ */
+final class Registration implements AutoCloseable {
+
+  /** Starts a port mapper on this host. */
+  interface Substitute {
+    void start() throws IOException;
+  }
+
+  private static final Logger log = LoggerFactory.getLogger(Registration.class);
+
+  private static final long RETRY_MILLIS = 500;
+
+  private final InetSocketAddress mapper;
+  private final String name;
+  private final int port;
+  private final Duration limit;
+  private final Substitute substitute;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final CompletableFuture<Boolean> first = new CompletableFuture<>();
+  private volatile @Nullable Socket socket;
+  private String told = "";
+
+  private Registration(int mapper, String name, int port, Duration limit, Substitute substitute) {
+    this.mapper = new InetSocketAddress(InetAddress.getLoopbackAddress(), mapper);
+    this.name = name;
+    this.port = port;
+    this.limit = limit;
+    this.substitute = substitute;
+  }
+
+  /**
+   * Registers a name, and waits until it is.
+   *
+   * @param mapper its port
+   * @param port where the node listens
+   * @param limit of one answer
+   * @throws IOException when the name is taken or there is no mapper to be had
+   */
+  static Registration open(int mapper, String name, int port, Duration limit, Substitute substitute)
+      throws IOException {
+    Registration registration = new Registration(mapper, name, port, limit, substitute);
+    Thread thread = new Thread(registration::run, "bus-port-mapper");
+    thread.setDaemon(true);
+    thread.start();
+    try {
+      registration.first.get(2 * limit.toMillis(), TimeUnit.MILLISECONDS);
+      return registration;
+    } catch (ExecutionException e) {
+      registration.close();
+      throw new IOException(e.getCause() == null ? e.getMessage() : e.getCause().getMessage(), e);
+    } catch (TimeoutException e) {
+      registration.close();
+      throw new IOException("the port mapper at port " + mapper + " does not answer", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      registration.close();
+      throw new IOException("interrupted while registering with the port mapper", e);
+    }
+  }
+
+  private void run() {
+    try {
+      do {
+        keep();
+      } while (!closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // Nobody does this; the thread ends.
+    }
+  }
+
+  /** Returns when the name is no longer registered. */
+  private void keep() {
+    try (Socket connection = connect()) {
+      socket = connection;
+      if (closed.getCount() == 0) {
+        return;
+      }
+      if (!Epmd.register(connection, name, port)) {
+        throw new IOException(
+            "the port mapper of this host already knows the name "
+                + name
+                + ": stop the other program that has it, or give this node another one");
+      }
+      first.complete(true);
+      if (!told.isEmpty()) {
+        log.atInfo().addKeyValue("name", name).log("registered with the port mapper again");
+        told = "";
+      }
+      connection.setSoTimeout(0);
+      if (connection.getInputStream().read() < 0) {
+        throw new IOException("the port mapper has ended");
+      }
+    } catch (IOException e) {
+      report(e);
+    }
+  }
+
+  /** Connects to a mapper that may have to be started. */
+  private Socket connect() throws IOException {
+    try {
+      return Epmd.connect(mapper, limit);
+    } catch (ConnectException nobody) {
+      IOException failure = nobody;
+      try {
+        substitute.start();
+      } catch (IOException e) {
+        failure = e; // Or another supervisor of this host was faster.
+      }
+      try {
+        return Epmd.connect(mapper, limit);
+      } catch (ConnectException again) {
+        throw failure;
+      }
+    }
+  }
+
+  private void report(IOException e) {
+    boolean isFirst = first.completeExceptionally(e);
+    String reason = String.valueOf(e.getMessage());
+    if (!isFirst && closed.getCount() > 0 && !reason.equals(told)) {
+      told = reason;
+      log.atWarn()
+          .addKeyValue("name", name)
+          .addKeyValue("reason", reason)
+          .log("not registered with the port mapper, trying again");
+    }
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    Socket open = socket;
+    if (open != null) {
+      try {
+        open.close();
+      } catch (IOException e) {
+        log.debug("the connection to the port mapper did not close", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.sentinelha.core.bus;
+
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Stands between two nodes, and may change the frames of the one that calls. */
+final class Relay implements AutoCloseable {
+
+  /** What becomes of a frame on the first connection; number 0 is the greeting, 1 the proof. */
+  interface Hand {
+    List<byte[]> pass(int number, byte[] frame);
+  }
+
+  private final ServerSocket listener;
+  private final int target;
+  private final Hand hand;
+  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+
+  Relay(NodeName target, Hand hand) throws IOException {
+    this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    this.target = target.port();
+    this.hand = hand;
+    start(this::accept);
+  }
+
+  /** Leads whoever looks for a node here. */
+  Routes.Finder finder() {
+    return node ->
+        List.of(new Place(node, InetAddress.getLoopbackAddress(), listener.getLocalPort()));
+  }
+
+  private interface Work {
+    void run() throws IOException;
+  }
+
+  private static void start(Work work) {
+    Thread thread =
+        new Thread(
+            () -> {
+              try {
+                work.run();
+              } catch (IOException e) {
+                Thread.currentThread().interrupt(); // A connection has ended, as they do.
+              }
+            },
+            "relay");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void accept() throws IOException {
+    boolean isFirst = true;
+    while (true) {
+      Socket from = listener.accept();
+      Socket to = new Socket(InetAddress.getLoopbackAddress(), target);
+      open.add(from);
+      open.add(to);
+      Hand used = isFirst ? hand : (number, frame) -> List.of(frame);
+      isFirst = false;
+      start(() -> there(from, to, used));
+      start(() -> back(from, to));
+    }
+  }
+
+  private static void there(Socket from, Socket to, Hand hand) throws IOException {
+    try (from;
+        to) {
+      DataInputStream in = new DataInputStream(from.getInputStream());
+      DataOutputStream out = new DataOutputStream(to.getOutputStream());
+      for (int number = 0; ; number++) {
+        for (byte[] frame : hand.pass(number, in.readNBytes(in.readInt()))) {
+          out.writeInt(frame.length);
+          out.write(frame);
+        }
+      }
+    }
+  }
+
+  private static void back(Socket from, Socket to) throws IOException {
+    try (from;
+        to) {
+      to.getInputStream().transferTo(from.getOutputStream());
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+    for (Socket socket : open) {
+      socket.close();
+    }
+  }
+}

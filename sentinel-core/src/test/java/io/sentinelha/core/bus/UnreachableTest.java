@@ -1,0 +1,203 @@
+package io.sentinelha.core.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Each reason why a node cannot be reached has its own words, and they say what to do. */
+final class UnreachableTest {
+
+  private static final Limits HURRIED =
+      new Limits(
+          Duration.ofMillis(300),
+          Station.QUICK.keepAlive(),
+          Station.QUICK.silentTurns(),
+          Station.QUICK.firstRetry(),
+          Station.QUICK.longestRetry(),
+          64,
+          Station.QUICK.mostQueued());
+
+  private static String reason(Station.Plan from, NodeName to) throws IOException {
+    try (Station a = from.start()) {
+      a.tell(to, "hello");
+      return a.awaitReason();
+    }
+  }
+
+  @Test
+  void m3NobodyListens() throws IOException {
+    NodeName nobody = new NodeName("b", "127.0.0.1", Station.freePort("127.0.0.1"));
+    assertThat(reason(Station.named("a"), nobody))
+        .isEqualTo(
+            "127.0.0.1:%d refuses connections: start the supervisor there, and check that its name"
+                    .formatted(nobody.port())
+                + " is "
+                + nobody
+                + ", for the port follows from the name");
+  }
+
+  @Test
+  void m3TheNameLeadsNowhere() throws IOException {
+    String host = "x".repeat(64) + ".invalid"; // Too long for a DNS to be asked.
+    assertThat(reason(Station.named("a"), new NodeName("b2", host, 0)))
+        .startsWith(host + ":4372: the host name leads nowhere: check the part of b2@" + host);
+  }
+
+  @Test
+  void m3AnotherSecret() throws IOException {
+    try (Station b = Station.named("b").secret("open").start()) {
+      assertThat(reason(Station.named("a"), b.name()))
+          .isEqualTo(
+              "127.0.0.1:%d refuses us: the secrets differ, set the same cluster.secret on"
+                      .formatted(b.name().port())
+                  + " both nodes");
+      assertThat(b.bus.refused()).isPositive();
+      assertThat(b.heard).isEmpty();
+    }
+  }
+
+  @Test
+  void m3AnotherCluster() throws IOException {
+    try (Station b = Station.named("b").cluster("stock").start()) {
+      assertThat(reason(Station.named("a"), b.name()))
+          .contains(
+              ":" + b.name().port() + " belongs to the cluster 'stock', this node to 'orders'");
+      assertThat(b.bus.refused()).isPositive();
+    }
+  }
+
+  @Test
+  void anotherName() throws IOException {
+    try (Station b = Station.named("b").start()) {
+      NodeName wrong = new NodeName("c", "127.0.0.1", b.name().port());
+      assertThat(reason(Station.named("a"), wrong))
+          .endsWith("is called " + b.name() + ", not " + wrong + ": use the name that it has");
+    }
+  }
+
+  @Test
+  void anotherProtocol() throws IOException {
+    try (ServerSocket redis = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Thread answer =
+          new Thread(
+              () -> {
+                try (var client = redis.accept()) {
+                  client
+                      .getOutputStream()
+                      .write("-ERR unknown command\r\n".getBytes(StandardCharsets.US_ASCII));
+                  assertThat(client.getInputStream().readAllBytes()).isNotEmpty();
+                } catch (IOException e) {
+                  assertThat(e).hasMessageContaining("reset");
+                }
+              });
+      answer.setDaemon(true);
+      answer.start();
+      assertThat(reason(Station.named("a"), new NodeName("b", "127.0.0.1", redis.getLocalPort())))
+          .contains(
+              ":" + redis.getLocalPort() + " speaks another protocol: check that a supervisor");
+    }
+  }
+
+  @Test
+  void someoneWhoSaysNothing() throws IOException {
+    try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      assertThat(
+              reason(
+                  Station.named("a").limits(HURRIED),
+                  new NodeName("b", "127.0.0.1", mute.getLocalPort())))
+          .contains(":" + mute.getLocalPort() + " accepts connections and says nothing for 300 ms");
+    }
+  }
+
+  /** As behind a firewall: a listener whose queue is full does not answer either. */
+  @Test
+  void n3APortThatDoesNotAnswer() throws IOException {
+    List<SocketChannel> full = new ArrayList<>();
+    try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      for (int i = 0; i < 4; i++) {
+        SocketChannel channel = SocketChannel.open();
+        full.add(channel);
+        channel.configureBlocking(false);
+        channel.connect(new InetSocketAddress(busy.getInetAddress(), busy.getLocalPort()));
+      }
+      assertThat(
+              reason(
+                  Station.named("a").limits(HURRIED),
+                  new NodeName("b", "127.0.0.1", busy.getLocalPort())))
+          .contains(":" + busy.getLocalPort() + " does not answer within 300 ms: check")
+          .contains("firewall");
+    } finally {
+      for (SocketChannel channel : full) {
+        channel.close();
+      }
+    }
+  }
+
+  @Test
+  void aReasonIsToldOnceUntilItChanges() throws IOException {
+    Station.Plan plan = Station.named("b");
+    try (Station a = Station.named("a").start()) {
+      a.tell(plan.name(), "hello");
+      a.awaitReason();
+      try (Station b = plan.secret("open").start()) {
+        await().atMost(Station.PATIENCE).until(() -> b.bus.refused() > 3);
+        assertThat(a.unreachable).hasSize(2);
+      }
+      await()
+          .atMost(Station.PATIENCE)
+          .until(() -> a.unreachable.lastIndexOf(a.unreachable.get(0)) > 1);
+    }
+  }
+
+  @Test
+  void n1ANumberThatIsTooHighForAPort() throws IOException {
+    NodeName name = new NodeName("n65535", "127.0.0.1", 0);
+    String why =
+        "n65535@127.0.0.1: 4370 and the number at the end of n65535 lead beyond the last port,"
+            + " 65535: take a smaller number, or name a port as in n65535@127.0.0.1:4370";
+    assertThat(reason(Station.named("a"), name)).isEqualTo(why);
+    assertThatIOException()
+        .isThrownBy(() -> computed(name.name(), BusPorts.DEFAULT).start())
+        .withMessage(why);
+  }
+
+  @Test
+  void n2TwoWithTheSameNumber() throws IOException {
+    int port = Station.freePort("127.0.0.1");
+    BusPorts ports = new BusPorts(BusPorts.Mode.COMPUTED, port - 1, 0, 0, 0);
+    try (Station first = computed("sup1", ports).start()) {
+      assertThat(first.bus.port()).isEqualTo(port);
+      assertThatIOException()
+          .isThrownBy(() -> computed("other-1", ports).start())
+          .withMessage(
+              "port %d is in use: the name other-1@127.0.0.1 leads there (%d and the number at the"
+                      .formatted(port, port - 1)
+                  + " end of other-1); stop the other program, or give this node another number");
+    }
+  }
+
+  private static Station.Plan computed(String name, BusPorts ports) {
+    Station.Plan plan = Station.named(name).ports(ports);
+    return new Station.Plan(
+        new NodeName(name, "127.0.0.1", 0),
+        plan.cluster(),
+        plan.secret(),
+        ports,
+        plan.limits(),
+        plan.tls(),
+        plan.finder());
+  }
+}
