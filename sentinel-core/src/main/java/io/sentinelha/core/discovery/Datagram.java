@@ -1,0 +1,137 @@
+package io.sentinelha.core.discovery;
+
+import io.sentinelha.quorum.roster.NodeName;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * What nodes say to each other in a multicast group.
+ *
+ * <pre>
+ * "SHD1"  kind  nonce     length  cluster  length  node   HMAC-SHA256 of all before
+ * 4       1     16 bytes  2                2              32 bytes
+ * </pre>
+ *
+ * @param kind a question, or the answer to one
+ * @param nonce made up for each question and repeated in its answers, so that an old answer is no
+ *     answer
+ * @param node who speaks
+ */
+record Datagram(Kind kind, Nonce nonce, NodeName node) {
+
+  enum Kind {
+    WHO_IS_THERE((byte) 1),
+    I_AM((byte) 2);
+
+    private final byte code;
+
+    Kind(byte code) {
+      this.code = code;
+    }
+
+    private static Kind of(byte code) {
+      for (Kind kind : values()) {
+        if (kind.code == code) {
+          return kind;
+        }
+      }
+      throw new IllegalArgumentException("it says what only a later version understands");
+    }
+  }
+
+  /** A number that nobody can foresee: 16 bytes. */
+  record Nonce(long high, long low) {}
+
+  /** With the longest names that there may be; it need not fit into one packet. */
+  static final int MOST_BYTES = 2_048;
+
+  private static final int MAGIC = 0x53484431; // The last digit is the version of the form.
+  private static final int LONGEST_CLUSTER = 1_024;
+
+  /** Writes and reads the datagrams of one cluster: only who knows its secret can write them. */
+  static final class Codec {
+
+    private final byte[] cluster;
+    private final SecretKeySpec key;
+
+    /** The secret is not used as it is: nothing sealed here is valid anywhere else. */
+    Codec(String cluster, byte[] secret) {
+      this.cluster = cluster.getBytes(StandardCharsets.UTF_8);
+      if (this.cluster.length > LONGEST_CLUSTER) {
+        throw new IllegalArgumentException(
+            "the cluster's name is longer than " + LONGEST_CLUSTER + " bytes");
+      }
+      byte[] purpose = "multicast discovery:".getBytes(StandardCharsets.UTF_8);
+      byte[] both = Arrays.copyOf(purpose, purpose.length + secret.length);
+      System.arraycopy(secret, 0, both, purpose.length, secret.length);
+      this.key = new SecretKeySpec(both, "HmacSHA256");
+    }
+
+    byte[] write(Datagram datagram) {
+      byte[] node = datagram.node.toString().getBytes(StandardCharsets.UTF_8);
+      ByteBuffer out = ByteBuffer.allocate(MOST_BYTES);
+      out.putInt(MAGIC).put(datagram.kind.code);
+      out.putLong(datagram.nonce.high).putLong(datagram.nonce.low);
+      out.putShort((short) cluster.length).put(cluster);
+      out.putShort((short) node.length).put(node);
+      byte[] content = Arrays.copyOf(out.array(), out.position());
+      out.put(seal(content));
+      return Arrays.copyOf(out.array(), out.position());
+    }
+
+    /**
+     * Reads what somebody sent.
+     *
+     * @throws IllegalArgumentException saying why it is not for us
+     */
+    Datagram read(byte[] bytes) {
+      try {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        if (in.getInt() != MAGIC) {
+          throw new IllegalArgumentException("it is something else");
+        }
+        byte kind = in.get();
+        Nonce nonce = new Nonce(in.getLong(), in.getLong());
+        if (!Arrays.equals(part(in), cluster)) {
+          throw new IllegalArgumentException("it belongs to a cluster with another name");
+        }
+        byte[] node = part(in);
+        byte[] content = Arrays.copyOf(bytes, in.position());
+        byte[] seal = Arrays.copyOfRange(bytes, in.position(), bytes.length);
+        if (!MessageDigest.isEqual(seal, seal(content))) {
+          throw new IllegalArgumentException("its sender has another secret");
+        }
+        return new Datagram(
+            Kind.of(kind), nonce, NodeName.parse(new String(node, StandardCharsets.UTF_8)));
+      } catch (BufferUnderflowException e) {
+        throw new IllegalArgumentException("it is something else, or cut off", e);
+      }
+    }
+
+    private static byte[] part(ByteBuffer in) {
+      int length = Short.toUnsignedInt(in.getShort());
+      if (length > in.remaining()) {
+        throw new BufferUnderflowException();
+      }
+      byte[] part = new byte[length];
+      in.get(part);
+      return part;
+    }
+
+    private byte[] seal(byte[] content) {
+      try {
+        Mac mac = Mac.getInstance("HmacSHA256"); // Every Java has it.
+        mac.init(key);
+        return mac.doFinal(content);
+      } catch (GeneralSecurityException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.sentinelha.core.discovery;
+
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.cluster.Discovery.RecordType;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.naming.CommunicationException;
+import javax.naming.CompositeName;
+import javax.naming.Context;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingException;
+import javax.naming.ServiceUnavailableException;
+import javax.naming.directory.Attribute;
+import javax.naming.directory.DirContext;
+import javax.naming.directory.InitialDirContext;
+
+/**
+ * Makes names of the records of a DNS name.
+ *
+ * <p>The JDK's DNS provider asks the machine's name servers itself: it keeps no answers, goes on to
+ * the next server, asks again by TCP when an answer is long, and tells an unknown name from a
+ * server that fails. {@link java.net.InetAddress} does none of that, and Netty's resolver needs
+ * threads of its own and leaves the choice of servers to its caller. Neither the hosts file nor
+ * search domains are looked at.
+ */
+final class DnsFinder implements Finder {
+
+  /** The name servers of the machine. */
+  private static final String SYSTEM = "dns:";
+
+  /** The first wait; each further one is twice as long. */
+  private static final String PATIENCE_MILLIS = "1000";
+
+  private static final String TRIES = "2";
+  private static final Pattern DNS_NAME = Pattern.compile("[A-Za-z0-9_.-]+");
+
+  private final Discovery.Dns settings;
+  private final String servers;
+  private final Sieve sieve = new Sieve();
+
+  DnsFinder(Discovery.Dns settings) {
+    this(settings, SYSTEM);
+  }
+
+  /**
+   * @param servers {@code dns://address:port}, several with spaces between them
+   */
+  DnsFinder(Discovery.Dns settings, String servers) {
+    this.settings = settings;
+    this.servers = servers;
+  }
+
+  @Override
+  public List<NodeName> find() throws IOException {
+    if (!DNS_NAME.matcher(settings.name()).matches()) {
+      throw new IOException("'" + settings.name() + "' is no DNS name");
+    }
+    try {
+      return sieve.names(records(), this::name);
+    } catch (NameNotFoundException e) {
+      return List.of();
+    } catch (NamingException e) {
+      throw new IOException(
+          "DNS has no answer for "
+              + settings.type()
+              + " records of "
+              + settings.name()
+              + ": "
+              + reason(e),
+          e);
+    }
+  }
+
+  // JNDI can be made to run what a server sends, by a name with the scheme of another provider:
+  // such
+  // a name never gets here, and this provider makes nothing but text of answers.
+  @SuppressWarnings({"BanJNDI", "JdkObsolete"})
+  private List<String> records() throws NamingException {
+    Hashtable<String, String> environment = new Hashtable<>();
+    environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
+    environment.put(Context.PROVIDER_URL, servers);
+    environment.put("com.sun.jndi.dns.timeout.initial", PATIENCE_MILLIS);
+    environment.put("com.sun.jndi.dns.timeout.retries", TRIES);
+    String type = settings.type().name();
+    DirContext context = new InitialDirContext(environment);
+    try {
+      Attribute found =
+          context
+              .getAttributes(new CompositeName().add(settings.name()), new String[] {type})
+              .get(type);
+      List<String> records = new ArrayList<>();
+      if (found != null) { // The name may have records of other types alone.
+        Collections.list(found.getAll()).forEach(record -> records.add(record.toString()));
+      }
+      records.removeIf(record -> record.endsWith(" .")); // SRV's word for "no such service".
+      return records;
+    } finally {
+      context.close();
+    }
+  }
+
+  private NodeName name(String record) {
+    if (settings.type() != RecordType.SRV) {
+      return new NodeName(settings.app(), record, 0);
+    }
+    String[] fields = record.split(" "); // Priority, weight, port, target.
+    String target = fields[3];
+    return new NodeName(
+        settings.app(),
+        target.endsWith(".") ? target.substring(0, target.length() - 1) : target,
+        Integer.parseInt(fields[2]));
+  }
+
+  private static String reason(NamingException e) {
+    if (e instanceof CommunicationException) {
+      return "no name server answers";
+    }
+    if (e instanceof ServiceUnavailableException) {
+      return "the name server failed (SERVFAIL)";
+    }
+    return String.valueOf(e.getMessage());
+  }
+}

@@ -1,0 +1,97 @@
+package io.sentinelha.core.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Reads who has registered in etcd, and registers this node: {@code
+ * <prefix>/<cluster>/nodes/<name>} has the name as its value.
+ *
+ * <p>No lock is taken there: who founds a cluster is agreed by the nodes themselves.
+ */
+final class EtcdFinder implements Finder {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final String folder;
+  private final EtcdClient etcd;
+  private final Registration registration;
+  private final Sieve sieve = new Sieve();
+
+  EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings) {
+    this(cluster, settings, PATIENCE);
+  }
+
+  /**
+   * @param patience the longest time for one answer of one server
+   */
+  EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings, Duration patience) {
+    this.folder = settings.prefix() + "/" + cluster.name() + "/nodes/";
+    Trust trust = new Trust(settings.authority(), settings.certificate(), settings.key(), false);
+    this.etcd = new EtcdClient(settings.endpoints(), new JsonClient(trust, patience));
+    String self = cluster.self().toString();
+    EtcdLease lease = new EtcdLease(etcd, base64(folder + self), base64(self), settings.ttl());
+    this.registration = new Registration(lease, settings.ttl().dividedBy(3));
+  }
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  public List<NodeName> find() throws IOException {
+    ObjectNode question =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("key", base64(folder))
+            .put("range_end", base64(behind(folder)))
+            .put("limit", Sieve.MOST_NAMES + 1);
+    List<JsonNode> entries = new ArrayList<>();
+    etcd.post("kv/range", question).path("kvs").forEach(entries::add);
+    return sieve.names(entries, this::name);
+  }
+
+  /** The first key that does not begin with the folder's name, which ends in a slash. */
+  private static String behind(String folder) {
+    return folder.substring(0, folder.length() - 1) + (char) ('/' + 1);
+  }
+
+  /** An entry of a folder inside is somebody else's, even if its value looks like a name. */
+  private NodeName name(JsonNode entry) {
+    String value = text(entry.path("value"));
+    String key = text(entry.path("key"));
+    if (!key.equals(folder + value)) {
+      throw new IllegalArgumentException("the key " + key + " has another value: " + value);
+    }
+    return NodeName.parse(value);
+  }
+
+  private static String text(JsonNode base64) {
+    return new String(Base64.getDecoder().decode(base64.asText()), StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void register() throws IOException {
+    registration.begin();
+  }
+
+  @Override
+  public void unregister() {
+    registration.end();
+  }
+
+  @Override
+  public void close() {
+    registration.close();
+  }
+}

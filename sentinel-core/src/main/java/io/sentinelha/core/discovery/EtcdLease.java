@@ -1,0 +1,75 @@
+package io.sentinelha.core.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.time.Duration;
+
+/** Keeps a key in etcd for as long as somebody refreshes it, whatever happens to etcd's data. */
+final class EtcdLease {
+
+  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+  private final EtcdClient etcd;
+  private final String key;
+  private final String value;
+  private final Duration ttl;
+  private String id = "";
+
+  /**
+   * @param key and {@code value}: in Base64
+   * @param ttl how long the key stays without a refresh; etcd counts in seconds
+   */
+  EtcdLease(EtcdClient etcd, String key, String value, Duration ttl) {
+    this.etcd = etcd;
+    this.key = key;
+    this.value = value;
+    this.ttl = ttl;
+  }
+
+  /** Afterwards the key is there, and held by a lease that has its whole life before it. */
+  void refresh() throws IOException {
+    if (id.isEmpty() || !isAlive()) {
+      id = "";
+      ObjectNode wish = JSON.objectNode().put("TTL", Math.max(1, ttl.toSeconds()));
+      id = etcd.post("lease/grant", wish).path("ID").asText();
+    }
+    holdKey();
+  }
+
+  /** A lease that etcd does not know is answered like any other, but without a time to live. */
+  private boolean isAlive() throws IOException {
+    JsonNode answer = etcd.post("lease/keepalive", JSON.objectNode().put("ID", id));
+    return answer.path("result").path("TTL").asLong() > 0;
+  }
+
+  /** Writes only when the key is missing or held by a lease of an earlier process. */
+  private void holdKey() throws IOException {
+    ObjectNode transaction = JSON.objectNode();
+    transaction
+        .putArray("compare")
+        .addObject()
+        .put("key", key)
+        .put("target", "LEASE")
+        .put("result", "EQUAL")
+        .put("lease", id);
+    transaction
+        .putArray("failure")
+        .addObject()
+        .putObject("requestPut")
+        .put("key", key)
+        .put("value", value)
+        .put("lease", id);
+    etcd.post("kv/txn", transaction);
+  }
+
+  /** Removes the key, unless a later process holds it by now. */
+  void end() throws IOException {
+    if (!id.isEmpty()) {
+      String ended = id;
+      id = "";
+      etcd.post("lease/revoke", JSON.objectNode().put("ID", ended));
+    }
+  }
+}

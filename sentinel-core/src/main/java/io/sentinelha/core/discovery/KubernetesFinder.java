@@ -1,0 +1,159 @@
+package io.sentinelha.core.discovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Makes names of the pods behind a Kubernetes service, which the API server knows. */
+final class KubernetesFinder implements Finder {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Pattern TOKEN = Pattern.compile("[!-~]+");
+
+  private final Discovery.Kubernetes settings;
+  private final String endpoints;
+  private final JsonClient client;
+  private final Sieve sieve = new Sieve();
+  private final Once odd = new Once();
+
+  KubernetesFinder(Discovery.Kubernetes settings) {
+    this(settings, PATIENCE);
+  }
+
+  KubernetesFinder(Discovery.Kubernetes settings, Duration patience) {
+    this.settings = settings;
+    this.endpoints =
+        settings.server().toString().replaceAll("/+$", "")
+            + "/api/v1/namespaces/"
+            + settings.namespace()
+            + "/endpoints/"
+            + settings.service();
+    Path authority = settings.account().resolve("ca.crt");
+    this.client =
+        new JsonClient(
+            new Trust(
+                Optional.of(authority), Optional.empty(), Optional.empty(), settings.insecure()),
+            patience);
+  }
+
+  @Override
+  public List<NodeName> find() throws IOException {
+    try {
+      return sieve.names(addresses(ask()), this::name);
+    } catch (IOException e) {
+      throw new IOException(
+          "Kubernetes does not tell the endpoints of "
+              + service()
+              + " ("
+              + endpoints
+              + "): "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private String service() {
+    return settings.namespace() + "/" + settings.service();
+  }
+
+  private JsonNode ask() throws IOException {
+    if (!endpoints.startsWith("https:") && !settings.insecure()) {
+      throw new IOException("the token is sent by https alone, unless insecure is allowed");
+    }
+
+    JsonClient.Answer answer =
+        client.send(JsonClient.to(endpoints).header("Authorization", "Bearer " + token()).build());
+    if (answer.status() != 200) {
+      throw new IOException(reason(answer));
+    }
+    if (!answer.json().path("kind").asText().equals("Endpoints")) {
+      throw new IOException("the answer is no Endpoints object: is this the API server?");
+    }
+    return answer.json();
+  }
+
+  /** Read again each time: it is replaced every hour or so. */
+  private String token() throws IOException {
+    Path file = settings.account().resolve("token");
+    String token = Trust.text(file, "token").strip();
+    if (!TOKEN.matcher(token).matches()) {
+      throw new IOException("there is no token in " + file);
+    }
+    return token;
+  }
+
+  private static String reason(JsonClient.Answer answer) {
+    String hint =
+        switch (answer.status()) {
+          case 401 -> "the service account's token is not accepted";
+          case 403 -> "the service account may not get endpoints: give it a role that may";
+          case 404 -> "there is no such service in that namespace";
+          default -> "the API server failed";
+        };
+    String said = answer.json().path("message").asText();
+    return hint + " (" + answer.status() + (said.isEmpty() ? "" : ": " + said) + ")";
+  }
+
+  private List<JsonNode> addresses(JsonNode answer) {
+    List<JsonNode> all = new ArrayList<>();
+    boolean someAreNotReady = false;
+    for (JsonNode subset : answer.path("subsets")) {
+      subset.path("addresses").forEach(all::add);
+      someAreNotReady |= !subset.path("notReadyAddresses").isEmpty();
+      if (settings.notReady()) {
+        subset.path("notReadyAddresses").forEach(all::add);
+      }
+    }
+    if (all.isEmpty()) {
+      odd.warn(
+          "no pods found",
+          service(),
+          someAreNotReady
+              ? "none is ready: let the service publish addresses that are not, or look for them"
+              : "the service selects no pods");
+    }
+    return all;
+  }
+
+  /** As the pods are told to call themselves. */
+  private NodeName name(JsonNode address) {
+    String host =
+        switch (settings.addressType()) {
+          case IP -> address.path("ip").asText();
+          case DNS -> behind(address.path("ip").asText().replace('.', '-'), "");
+          case HOSTNAME -> behind(hostname(address), settings.service() + ".");
+        };
+    return new NodeName(settings.app(), host, 0);
+  }
+
+  /** Without a suffix there is no dot, and no other node could look the host up. */
+  private String behind(String host, String service) {
+    if (settings.suffix().isEmpty()) {
+      throw new IllegalArgumentException(
+          "'"
+              + host
+              + "' is no full host name: set the suffix, usually pod.cluster.local or"
+              + " svc.cluster.local");
+    }
+    return host + "." + service + settings.namespace() + "." + settings.suffix();
+  }
+
+  private static String hostname(JsonNode address) {
+    String hostname = address.path("hostname").asText();
+    if (hostname.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the pod at "
+              + address.path("ip").asText()
+              + " has no hostname: pods of a StatefulSet"
+              + " with this service as their serviceName have one");
+    }
+    return hostname;
+  }
+}

@@ -1,0 +1,171 @@
+package io.sentinelha.core.discovery;
+
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.DatagramPacket;
+import java.net.SocketTimeoutException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls into a multicast group and lists who answers; answers others for as long as it is open.
+ *
+ * <p>Answers go to the whole group at the asker's port, not to the asker alone: nodes on one host
+ * may share a port, and a firewall needs to let nothing through but these ports.
+ */
+final class MulticastFinder implements Finder {
+
+  /**
+   * How patient it is.
+   *
+   * @param answers how long a search waits for them
+   * @param look how long after a failure, or silence, the network is looked at again
+   */
+  record Timing(Duration answers, Duration look) {
+    static final Timing DEFAULT = new Timing(Duration.ofSeconds(3), Duration.ofSeconds(5));
+  }
+
+  private static final Logger log = LoggerFactory.getLogger("discovery");
+
+  /** Others need not wait for more: they ask again. */
+  private static final int MOST_ANSWERS_PER_SECOND = 100;
+
+  private final Timing timing;
+  private final NodeName self;
+  private final Datagram.Codec codec;
+  private final MulticastGroup group;
+  private final SecureRandom random = new SecureRandom();
+  private final Once odd = new Once();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Thread thread = new Thread(this::listen, "multicast");
+
+  private volatile @Nullable Search search;
+
+  // Of the listening thread.
+  private long secondBegan = System.nanoTime();
+  private int answersInSecond;
+
+  /** A question, and who has answered it. */
+  private record Search(Datagram.Nonce nonce, Set<NodeName> names) {
+    synchronized void add(NodeName name) {
+      if (names.size() < Sieve.MOST_NAMES) {
+        names.add(name);
+      }
+    }
+
+    synchronized List<NodeName> found() {
+      return List.copyOf(names);
+    }
+  }
+
+  MulticastFinder(ClusterSettings cluster, Discovery.Multicast settings) {
+    this(cluster, settings, Timing.DEFAULT);
+  }
+
+  MulticastFinder(ClusterSettings cluster, Discovery.Multicast settings, Timing timing) {
+    this.timing = timing;
+    this.self = cluster.self();
+    this.codec = new Datagram.Codec(cluster.name(), cluster.secret().bytes());
+    this.group = new MulticastGroup(settings, timing.look);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** This node is always among them. */
+  @Override
+  public List<NodeName> find() throws IOException {
+    Datagram.Nonce nonce = new Datagram.Nonce(random.nextLong(), random.nextLong());
+    Search begun = new Search(nonce, new TreeSet<>(Set.of(self)));
+    search = begun;
+    try {
+      group.call(codec.write(new Datagram(Datagram.Kind.WHO_IS_THERE, nonce, self)));
+      closed.await(timing.answers.toNanos(), TimeUnit.NANOSECONDS);
+      return begun.found();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw (IOException) new InterruptedIOException("interrupted").initCause(e);
+    } catch (IOException e) {
+      throw new IOException("nobody can be called by multicast: " + e.getMessage(), e);
+    } finally {
+      search = null;
+    }
+  }
+
+  private void listen() {
+    boolean isDeaf = false;
+    while (closed.getCount() > 0) {
+      try {
+        hear(group.receive());
+        isDeaf = false;
+      } catch (SocketTimeoutException e) {
+        isDeaf = false; // Nobody spoke.
+      } catch (IOException e) {
+        if (!isDeaf && closed.getCount() > 0) {
+          log.atWarn().addKeyValue("reason", e.getMessage()).log("no multicast for now");
+        }
+        isDeaf = true;
+        pause();
+      }
+    }
+  }
+
+  private void pause() {
+    try {
+      closed.await(timing.look.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("nobody interrupts this thread", e);
+    }
+  }
+
+  private void hear(DatagramPacket heard) throws IOException {
+    Datagram datagram;
+    try {
+      datagram = codec.read(Arrays.copyOf(heard.getData(), heard.getLength()));
+    } catch (IllegalArgumentException e) {
+      String sender = heard.getAddress().getHostAddress();
+      odd.warn("a multicast datagram is ignored", sender, String.valueOf(e.getMessage()));
+      return;
+    }
+    Search current = search;
+    if (datagram.kind() == Datagram.Kind.I_AM) {
+      if (current != null && current.nonce.equals(datagram.nonce())) {
+        current.add(datagram.node());
+      }
+    } else if (!datagram.node().equals(self) && mayAnswer()) {
+      byte[] answer = codec.write(new Datagram(Datagram.Kind.I_AM, datagram.nonce(), self));
+      group.send(answer, heard.getPort());
+    }
+  }
+
+  private boolean mayAnswer() {
+    long now = System.nanoTime();
+    if (now - secondBegan >= TimeUnit.SECONDS.toNanos(1)) {
+      secondBegan = now;
+      answersInSecond = 0;
+    }
+    answersInSecond++;
+    return answersInSecond <= MOST_ANSWERS_PER_SECOND;
+  }
+
+  @Override
+  public void close() {
+    closed.countDown();
+    try {
+      group.close();
+    } catch (IOException e) {
+      log.atDebug().addKeyValue("reason", e.getMessage()).log("the multicast socket is not closed");
+    }
+  }
+}

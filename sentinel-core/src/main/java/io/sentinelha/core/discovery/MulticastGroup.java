@@ -1,0 +1,173 @@
+package io.sentinelha.core.discovery;
+
+import io.sentinelha.core.cluster.Discovery;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramPacket;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The socket by which this node speaks in a group and listens to it. It is opened when it is first
+ * needed, and anew when the network was not there yet or is another one now: a membership ends with
+ * its network, and nobody is told.
+ */
+final class MulticastGroup implements Closeable {
+
+  /** An open socket, and the number of the network in which it has joined the group. */
+  private record Member(DatagramChannel channel, int network) {}
+
+  private final Discovery.Multicast settings;
+  private final Duration look;
+  private @Nullable Member member;
+  private boolean isClosed;
+  private long lookedAt = System.nanoTime(); // Of the thread that listens.
+
+  /**
+   * @param look how often it is checked that the network is still the same
+   */
+  MulticastGroup(Discovery.Multicast settings, Duration look) {
+    this.settings = settings;
+    this.look = look;
+  }
+
+  /** Says something at all ports of the group. */
+  void call(byte[] content) throws IOException {
+    for (int port : settings.ports()) {
+      send(content, port);
+    }
+  }
+
+  /** Says something at one port of the group. */
+  void send(byte[] content, int port) throws IOException {
+    channel().send(ByteBuffer.wrap(content), new InetSocketAddress(settings.group(), port));
+  }
+
+  /**
+   * Waits for the next datagram; one that is too long is cut. Called by one thread.
+   *
+   * @throws SocketTimeoutException when there is none for a while
+   */
+  DatagramPacket receive() throws IOException {
+    if (System.nanoTime() - lookedAt >= look.toNanos()) {
+      leaveWhenMoved();
+      lookedAt = System.nanoTime();
+    }
+    var socket = channel().socket();
+    socket.setSoTimeout((int) look.toMillis());
+    DatagramPacket packet = new DatagramPacket(new byte[Datagram.MOST_BYTES], Datagram.MOST_BYTES);
+    socket.receive(packet);
+    return packet;
+  }
+
+  private synchronized DatagramChannel channel() throws IOException {
+    if (isClosed) {
+      throw new SocketException("closed");
+    }
+    if (member == null || !member.channel.isOpen()) { // An interrupt closes it.
+      member = join();
+    }
+    return member.channel;
+  }
+
+  private synchronized void leaveWhenMoved() throws IOException {
+    if (member != null && member.network != indexOfNetwork()) {
+      member.channel.close();
+      member = null;
+    }
+  }
+
+  private int indexOfNetwork() {
+    try {
+      return network(group()).getIndex();
+    } catch (IOException e) {
+      return -1; // Joining again tells the reason.
+    }
+  }
+
+  private Member join() throws IOException {
+    InetAddress group = group();
+    NetworkInterface network = network(group);
+    DatagramChannel channel = bind(group);
+    try {
+      channel.setOption(StandardSocketOptions.IP_MULTICAST_TTL, settings.ttl());
+      channel.setOption(StandardSocketOptions.IP_MULTICAST_LOOP, settings.loop());
+      channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, network);
+      channel.join(group, network);
+      return new Member(channel, network.getIndex());
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw e;
+    }
+  }
+
+  private InetAddress group() throws IOException {
+    InetAddress group = InetAddress.getByName(settings.group());
+    if (!group.isMulticastAddress()) {
+      throw new IOException(settings.group() + " is not the address of a multicast group");
+    }
+    return group;
+  }
+
+  /** Nodes on one host may share a port if both allow it; another program's is passed over. */
+  private DatagramChannel bind(InetAddress group) throws IOException {
+    for (int port : settings.ports()) {
+      DatagramChannel channel = DatagramChannel.open(family(group));
+      try {
+        channel.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+        return channel.bind(new InetSocketAddress(port));
+      } catch (BindException e) {
+        channel.close();
+      }
+    }
+    throw new IOException("none of the ports " + settings.ports() + " is free");
+  }
+
+  private static StandardProtocolFamily family(InetAddress address) {
+    return address instanceof Inet4Address
+        ? StandardProtocolFamily.INET
+        : StandardProtocolFamily.INET6;
+  }
+
+  /** The one with the address that is set, or the one that leads to the group. */
+  private NetworkInterface network(InetAddress group) throws IOException {
+    InetAddress address = InetAddress.getByName(settings.iface());
+    if (address.isAnyLocalAddress()) {
+      address = route(group);
+    }
+    NetworkInterface network = NetworkInterface.getByInetAddress(address);
+    if (network == null) {
+      throw new IOException("no network of this host has the address " + address.getHostAddress());
+    }
+    return network;
+  }
+
+  /** Sends nothing: connecting a datagram socket only looks at the routes. */
+  private InetAddress route(InetAddress group) throws IOException {
+    try (DatagramChannel probe = DatagramChannel.open(family(group))) {
+      probe.connect(new InetSocketAddress(group, settings.ports().get(0)));
+      return ((InetSocketAddress) probe.getLocalAddress()).getAddress();
+    } catch (SocketException e) {
+      throw new IOException("no network leads to the group: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public synchronized void close() throws IOException {
+    isClosed = true;
+    if (member != null) {
+      member.channel.close();
+    }
+  }
+}

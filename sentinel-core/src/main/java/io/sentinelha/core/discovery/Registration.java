@@ -1,0 +1,133 @@
+package io.sentinelha.core.discovery;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refreshes a lease by a thread of its own, which alone touches the fields that change, and says
+ * when that stops working and when it works again.
+ */
+final class Registration {
+
+  private static final Logger log = LoggerFactory.getLogger("discovery");
+
+  /** How soon what has failed is tried again, if it is not due before. */
+  private static final Duration RETRY = Duration.ofSeconds(5);
+
+  private static final Duration FAREWELL = Duration.ofSeconds(3);
+
+  private final EtcdLease lease;
+  private final Duration period;
+  private final ScheduledThreadPoolExecutor thread;
+  private @Nullable Future<?> next;
+  private boolean isFailing;
+
+  /**
+   * @param period between two refreshes
+   */
+  Registration(EtcdLease lease, Duration period) {
+    this.lease = lease;
+    this.period = period;
+    this.thread =
+        new ScheduledThreadPoolExecutor(
+            1,
+            work -> {
+              Thread made = new Thread(work, "registration");
+              made.setDaemon(true);
+              return made;
+            });
+    thread.setRemoveOnCancelPolicy(true);
+  }
+
+  /** Tries for the first time and waits for that; goes on in the background in any case. */
+  void begin() throws IOException {
+    await(
+        () -> {
+          if (next == null) {
+            refresh();
+          }
+          return null;
+        },
+        Duration.ofDays(1)); // Each request has its own end.
+  }
+
+  private void refresh() throws IOException {
+    boolean failedBefore = isFailing;
+    isFailing = true;
+    try {
+      lease.refresh();
+      isFailing = false;
+    } finally {
+      Duration pause = isFailing && period.compareTo(RETRY) > 0 ? RETRY : period;
+      next = thread.schedule(this::refreshAgain, pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+    if (failedBefore) {
+      log.info("registered in etcd again");
+    }
+  }
+
+  private void refreshAgain() {
+    boolean failedBefore = isFailing;
+    try {
+      refresh();
+    } catch (IOException e) {
+      if (!failedBefore) {
+        log.atWarn().addKeyValue("reason", e.getMessage()).log("the registration is not refreshed");
+      }
+    }
+  }
+
+  /** Ends it, and waits a little for that: this node may be about to stop. */
+  void end() {
+    try {
+      await(
+          () -> {
+            if (next != null) {
+              next.cancel(false);
+              next = null;
+              isFailing = false;
+              lease.end();
+            }
+            return null;
+          },
+          FAREWELL);
+    } catch (IOException e) {
+      log.atWarn()
+          .addKeyValue("reason", e.getMessage())
+          .log("the registration is not removed and ends by itself");
+    }
+  }
+
+  void close() {
+    if (!thread.isShutdown()) {
+      end();
+      thread.shutdown(); // What it is at may still work.
+    }
+  }
+
+  private void await(Callable<?> work, Duration patience) throws IOException {
+    try {
+      thread.submit(work).get(patience.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException("no answer within " + patience.toSeconds() + " s", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new IllegalStateException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw (IOException) new InterruptedIOException("interrupted").initCause(e);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.sentinelha.core.discovery;
+
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.sentinelha.resp.lines.IoReason;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Whom a client believes, and what it shows of itself: PEM files, the key in PKCS#8.
+ *
+ * @param authority the certificate that signed the servers'; the system's when empty
+ * @param certificate shown to the servers, with {@code key}
+ * @param anybody whether any certificate will do
+ */
+record Trust(
+    Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean anybody) {
+
+  /** What the files contain. */
+  record Contents(String authority, String certificate, String key) {}
+
+  /**
+   * Reads the files.
+   *
+   * @throws IOException naming the one that cannot be read
+   */
+  Contents read() throws IOException {
+    return new Contents(
+        anybody ? "" : text(authority, "authority"),
+        text(certificate, "certificate"),
+        text(key, "key"));
+  }
+
+  private static String text(Optional<Path> file, String kind) throws IOException {
+    return file.isEmpty() ? "" : text(file.get(), kind);
+  }
+
+  /** A file that is needed to talk to a server. */
+  static String text(Path file, String kind) throws IOException {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new IOException("the " + kind + " " + file + " cannot be read: " + IoReason.of(e), e);
+    }
+  }
+
+  SSLContext context(Contents contents) throws IOException {
+    try {
+      SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+      if (anybody) {
+        builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
+      } else if (authority.isPresent()) {
+        builder.trustManager(stream(contents.authority));
+      }
+      if (certificate.isPresent()) {
+        builder.keyManager(stream(contents.certificate), stream(contents.key));
+      }
+      return ((JdkSslContext) builder.build()).context();
+    } catch (IOException | IllegalArgumentException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new IOException(
+          "authority, certificate or key cannot be used: " + cause.getMessage(), e);
+    }
+  }
+
+  private static ByteArrayInputStream stream(String text) {
+    return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

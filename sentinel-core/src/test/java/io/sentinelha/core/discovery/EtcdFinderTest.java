@@ -1,0 +1,248 @@
+package io.sentinelha.core.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.sentinelha.core.cluster.Discovery;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Beside etcd. */
+final class EtcdFinderTest {
+
+  /** A registration that nobody needs to refresh in a test. */
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  /** The least that etcd gives, with the shortest election that it allows. */
+  private static final Duration SHORT = Duration.ofSeconds(1);
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  @TempDir private Path folder;
+  private final int port = FreePorts.next();
+  private final List<EtcdFinder> finders = new ArrayList<>();
+  private LocalServer etcd;
+
+  @BeforeEach
+  void startServer() throws IOException {
+    etcd = start("data", "http");
+  }
+
+  private LocalServer start(String data, String scheme, String... options) throws IOException {
+    String own = "http://127.0.0.1:" + FreePorts.next();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "etcd",
+                "--data-dir=" + folder.resolve(data),
+                "--listen-client-urls=" + scheme + "://127.0.0.1:" + port,
+                "--advertise-client-urls=" + scheme + "://127.0.0.1:" + port,
+                "--listen-peer-urls=" + own,
+                "--initial-advertise-peer-urls=" + own,
+                "--initial-cluster=default=" + own,
+                "--heartbeat-interval=10",
+                "--election-timeout=100"));
+    command.addAll(List.of(options));
+    return LocalServer.start(command, port, folder.resolve("log"));
+  }
+
+  @AfterEach
+  void stop() {
+    finders.forEach(EtcdFinder::close);
+    etcd.close();
+  }
+
+  private Discovery.Etcd at(Duration ttl, String... endpoints) {
+    return new Discovery.Etcd(
+        List.of(endpoints).stream().map(URI::create).toList(),
+        "sentinel",
+        ttl,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private String address() {
+    return "http://127.0.0.1:" + port;
+  }
+
+  private EtcdFinder node(String self, String cluster, Discovery.Etcd settings) {
+    EtcdFinder finder =
+        new EtcdFinder(Clusters.node(self, cluster, "word", settings), settings, PATIENCE);
+    finders.add(finder);
+    return finder;
+  }
+
+  private EtcdFinder node(String self, Duration ttl) {
+    return node(self, "a", at(ttl, address()));
+  }
+
+  private static void assertFinds(Finder finder, String names) {
+    await()
+        .atMost(PATIENCE.multipliedBy(3))
+        .ignoreException(IOException.class)
+        .untilAsserted(() -> assertThat(finder.find()).hasToString(names));
+  }
+
+  @Test
+  void et1AllWhoHaveRegisteredAreFound() throws IOException {
+    EtcdFinder first = node("s1@10.0.0.1", LONG);
+    assertThat(first.find()).isEmpty();
+    first.register();
+    node("s2@10.0.0.2", LONG).register();
+    node("s3@10.0.0.3:5000", LONG).register();
+    assertThat(first.find()).hasToString("[s1@10.0.0.1, s2@10.0.0.2, s3@10.0.0.3:5000]");
+  }
+
+  @Test
+  void et3WhoLeavesIsGoneAtOnceAndWhoDiesIsSoon() throws IOException {
+    EtcdFinder first = node("s1@10.0.0.1", LONG);
+    EtcdFinder second = node("s2@10.0.0.2", LONG);
+    first.register();
+    second.register();
+    second.unregister();
+    assertThat(first.find()).hasToString("[s1@10.0.0.1]");
+    second.register();
+    second.close();
+    assertThat(first.find()).hasToString("[s1@10.0.0.1]");
+
+    JsonClient client =
+        new JsonClient(
+            new Trust(Optional.empty(), Optional.empty(), Optional.empty(), false), PATIENCE);
+    EtcdClient direct = new EtcdClient(List.of(URI.create(address())), client);
+    // "sentinel/a/nodes/s3@10.0.0.3" and "s3@10.0.0.3".
+    new EtcdLease(
+            direct,
+            "c2VudGluZWwvYS9ub2Rlcy9zM0AxMC4wLjAuMw==",
+            "czNAMTAuMC4wLjM=",
+            Duration.ofSeconds(3))
+        .refresh();
+    assertThat(first.find()).hasToString("[s1@10.0.0.1, s3@10.0.0.3]");
+    assertFinds(first, "[s1@10.0.0.1]");
+  }
+
+  @Test
+  void et4And5RegistrationsComeBackWithEtcdAndWithoutItsData() throws IOException {
+    EtcdFinder first = node("s1@10.0.0.1", SHORT);
+    EtcdFinder second = node("s2@10.0.0.2", SHORT);
+    first.register();
+    second.register();
+    for (String data : List.of("data", "empty")) {
+      etcd.close();
+      assertThatThrownBy(first::find)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("etcd does not answer: " + address() + ": ");
+      etcd = start(data, "http");
+      assertFinds(first, "[s1@10.0.0.1, s2@10.0.0.2]");
+    }
+  }
+
+  @Test
+  void et6ClustersWhoseNamesBeginAlikeDoNotMix() throws IOException {
+    EtcdFinder a = node("s1@10.0.0.1", "a", at(LONG, address()));
+    EtcdFinder ab = node("s2@10.0.0.2", "ab", at(LONG, address()));
+    EtcdFinder inside = node("s3@10.0.0.3", "a/nodes/b", at(LONG, address()));
+    a.register();
+    ab.register();
+    inside.register();
+    assertThat(a.find()).hasToString("[s1@10.0.0.1]");
+    assertThat(ab.find()).hasToString("[s2@10.0.0.2]");
+  }
+
+  @Test
+  void et7WhoStartsBeforeEtcdIsRegisteredLater() throws IOException {
+    etcd.close();
+    EtcdFinder early = node("s1@10.0.0.1", SHORT);
+    assertThatThrownBy(early::register).isInstanceOf(IOException.class);
+    etcd = start("later", "http");
+    assertFinds(early, "[s1@10.0.0.1]");
+  }
+
+  @Test
+  void et8TheNextEndpointIsAskedWhenOneIsDead() throws IOException {
+    String dead = "http://127.0.0.1:" + FreePorts.next();
+    EtcdFinder finder = node("s1@10.0.0.1", "a", at(LONG, dead, address()));
+    finder.register();
+    assertThat(finder.find()).hasToString("[s1@10.0.0.1]");
+  }
+
+  @Test
+  void et9BothSidesShowCertificates() throws Exception {
+    etcd.close();
+    Certificate server = Certificate.make(folder, "server");
+    Certificate client = Certificate.make(folder, "client");
+    Path both = folder.resolve("both.crt"); // The server is a client of its own, too.
+    Files.writeString(
+        both, Files.readString(server.certificate()) + Files.readString(client.certificate()));
+    etcd =
+        start(
+            "secure",
+            "https",
+            "--cert-file=" + server.certificate(),
+            "--key-file=" + server.key(),
+            "--client-cert-auth",
+            "--trusted-ca-file=" + both);
+
+    EtcdFinder finder = node("s1@10.0.0.1", "a", secure(server, Optional.of(client)));
+    await()
+        .atMost(PATIENCE.multipliedBy(3))
+        .ignoreException(IOException.class)
+        .until(() -> finder.find().isEmpty());
+    finder.register();
+    assertThat(finder.find()).hasToString("[s1@10.0.0.1]");
+
+    assertThatThrownBy(node("s2@10.0.0.2", "a", secure(client, Optional.of(client)))::find)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("no TLS connection");
+    assertThatThrownBy(node("s3@10.0.0.3", "a", secure(server, Optional.empty()))::find)
+        .isInstanceOf(IOException.class);
+  }
+
+  private Discovery.Etcd secure(Certificate authority, Optional<Certificate> own) {
+    return new Discovery.Etcd(
+        List.of(URI.create("https://127.0.0.1:" + port)),
+        "sentinel",
+        LONG,
+        Optional.of(authority.certificate()),
+        own.map(Certificate::certificate),
+        own.map(Certificate::key));
+  }
+
+  @Test
+  void et10AServerWithoutTheThirdProtocolIsNamed() throws IOException {
+    HttpServer old =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    old.createContext(
+        "/",
+        exchange -> {
+          byte[] text = "404 page not found\n".getBytes(StandardCharsets.US_ASCII);
+          exchange.sendResponseHeaders(404, text.length);
+          exchange.getResponseBody().write(text);
+          exchange.close();
+        });
+    old.start();
+    try {
+      String address = "http://127.0.0.1:" + old.getAddress().getPort();
+      assertThatThrownBy(node("s1@10.0.0.1", "a", at(LONG, address))::find)
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("etcd 3.4 or later is needed");
+    } finally {
+      old.stop(0);
+    }
+  }
+}

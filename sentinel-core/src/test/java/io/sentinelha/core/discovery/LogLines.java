@@ -1,0 +1,33 @@
+package io.sentinelha.core.discovery;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+
+/** What finders log from now on, here alone. */
+final class LogLines implements AutoCloseable {
+
+  private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+  private final Logger logger = (Logger) LoggerFactory.getLogger("discovery");
+
+  LogLines() {
+    logged.start();
+    logger.addAppender(logged);
+    logger.setAdditive(false);
+  }
+
+  /** Each with its keys behind it. */
+  List<String> all() {
+    return new ArrayList<>(logged.list)
+        .stream().map(line -> line.getMessage() + " " + line.getKeyValuePairs()).toList();
+  }
+
+  @Override
+  public void close() {
+    logger.detachAppender(logged);
+    logger.setAdditive(true);
+  }
+}

@@ -1,0 +1,192 @@
+package io.sentinelha.core.discovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.MulticastSocket;
+import java.net.NetworkInterface;
+import java.net.SocketTimeoutException;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Several nodes of this machine, on its loopback network alone. */
+final class MulticastFinderTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private static final String GROUP = "239.192.0.1";
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final MulticastFinder.Timing SHORT =
+      new MulticastFinder.Timing(Duration.ofMillis(300), Duration.ofMillis(100));
+
+  private final int port = FreePorts.next();
+  private final int next = FreePorts.next();
+  private final List<MulticastFinder> finders = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    finders.forEach(MulticastFinder::close);
+  }
+
+  private Discovery.Multicast group() {
+    return new Discovery.Multicast(GROUP, List.of(port, next), LOOPBACK, 0, true);
+  }
+
+  private MulticastFinder start(ClusterSettings node) {
+    MulticastFinder finder =
+        new MulticastFinder(node, (Discovery.Multicast) node.discovery(), SHORT);
+    finders.add(finder);
+    return finder;
+  }
+
+  private MulticastFinder start(String self) {
+    return start(Clusters.node(self, group()));
+  }
+
+  private static void assertFinds(MulticastFinder finder, String... names) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(finder.find())
+                    .containsExactly(
+                        List.of(names).stream().map(NodeName::parse).toArray(NodeName[]::new)));
+  }
+
+  @Test
+  void mc1And5NodesFindEachOtherAlsoAtOnePort() {
+    MulticastFinder first = start("s1@10.0.0.1");
+    MulticastFinder second = start("s2@10.0.0.2");
+    start("s3@10.0.0.3:5000");
+    assertFinds(first, "s1@10.0.0.1", "s2@10.0.0.2", "s3@10.0.0.3:5000");
+    assertFinds(second, "s1@10.0.0.1", "s2@10.0.0.2", "s3@10.0.0.3:5000");
+  }
+
+  @Test
+  void mc2OthersInTheGroupAreIgnoredAndLoggedOnce() throws IOException {
+    try (LogLines log = new LogLines()) {
+      MulticastFinder ours = start("s1@10.0.0.1");
+      start("s2@10.0.0.2");
+      MulticastFinder otherName = start(Clusters.node("x@10.0.0.8", "b", "word", group()));
+      MulticastFinder otherSecret = start(Clusters.node("y@10.0.0.9", "a", "guess", group()));
+      for (int i = 0; i < 3; i++) {
+        assertThat(otherName.find()).hasToString("[x@10.0.0.8]");
+        assertThat(otherSecret.find()).hasToString("[y@10.0.0.9]");
+      }
+      assertFinds(ours, "s1@10.0.0.1", "s2@10.0.0.2");
+      // Four nodes hear others from one address: once each, whatever is said how often.
+      assertThat(log.all()).filteredOn(line -> line.contains("another secret")).hasSize(3);
+      assertThat(log.all()).filteredOn(line -> line.contains("another name")).hasSize(4);
+    }
+  }
+
+  @Test
+  void mc3GarbageAndOldAnswersProveNothing() throws IOException {
+    MulticastFinder first = start("s1@10.0.0.1");
+    MulticastFinder second = start("s2@10.0.0.2");
+    assertFinds(first, "s1@10.0.0.1", "s2@10.0.0.2");
+    try (MulticastSocket stranger = stranger()) {
+      first.find();
+      DatagramPacket question = receive(stranger);
+      DatagramPacket answer = receive(stranger);
+      second.close();
+      for (int length = 0; length <= answer.getLength(); length++) {
+        stranger.send(new DatagramPacket(answer.getData(), length, to()));
+      }
+      stranger.send(new DatagramPacket(new byte[5_000], 5_000, to()));
+      stranger.send(new DatagramPacket(question.getData(), question.getLength(), to()));
+
+      assertThat(first.find()).hasToString("[s1@10.0.0.1]");
+      start("s3@10.0.0.3");
+      assertFinds(first, "s1@10.0.0.1", "s3@10.0.0.3");
+    }
+  }
+
+  private MulticastSocket stranger() throws IOException {
+    MulticastSocket socket = new MulticastSocket(port);
+    NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getLoopbackAddress());
+    socket.setOption(StandardSocketOptions.IP_MULTICAST_IF, loopback);
+    socket.setOption(StandardSocketOptions.IP_MULTICAST_TTL, 0);
+    socket.joinGroup(to(), loopback);
+    socket.setSoTimeout(10_000);
+    return socket;
+  }
+
+  private InetSocketAddress to() {
+    return new InetSocketAddress(GROUP, port);
+  }
+
+  private static DatagramPacket receive(MulticastSocket socket) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[2_048], 2_048);
+    socket.receive(packet);
+    return packet;
+  }
+
+  @Test
+  void mc7ThePortOfAnotherProgramIsPassedOver() throws IOException {
+    MulticastFinder first;
+    try (DatagramChannel taken = DatagramChannel.open()) {
+      taken.bind(new InetSocketAddress(port));
+      first = start("s1@10.0.0.1");
+      assertFinds(first, "s1@10.0.0.1");
+    }
+    MulticastFinder second = start("s2@10.0.0.2");
+    assertFinds(second, "s1@10.0.0.1", "s2@10.0.0.2");
+    assertFinds(first, "s1@10.0.0.1", "s2@10.0.0.2");
+  }
+
+  @Test
+  void aNodeAnswersOnlySoManyQuestionsInASecond() throws IOException {
+    MulticastFinder finder = start("s1@10.0.0.1");
+    assertFinds(finder, "s1@10.0.0.1");
+    Datagram.Codec codec = new Datagram.Codec("a", "word".getBytes(UTF_8));
+    byte[] question =
+        codec.write(
+            new Datagram(
+                Datagram.Kind.WHO_IS_THERE,
+                new Datagram.Nonce(1, 2),
+                NodeName.parse("s2@10.0.0.2")));
+    try (MulticastSocket stranger = stranger()) {
+      for (int i = 0; i < 1_000; i++) {
+        stranger.send(new DatagramPacket(question, question.length, to()));
+      }
+      stranger.setSoTimeout(500);
+      int answers = 0;
+      try {
+        while (true) {
+          DatagramPacket heard = receive(stranger);
+          byte[] bytes = Arrays.copyOf(heard.getData(), heard.getLength());
+          answers += codec.read(bytes).kind() == Datagram.Kind.I_AM ? 1 : 0;
+        }
+      } catch (SocketTimeoutException e) {
+        assertThat(answers).isBetween(1, 300); // In up to three seconds, on a slow machine.
+      }
+    }
+  }
+
+  @Test
+  void whyNobodyCanBeCalledIsSaid() {
+    Discovery.Multicast elsewhere =
+        new Discovery.Multicast(GROUP, List.of(port), "192.0.2.77", 0, true);
+    assertThatThrownBy(start(Clusters.node("s1@10.0.0.1", elsewhere))::find)
+        .isInstanceOf(IOException.class)
+        .hasMessage(
+            "nobody can be called by multicast: no network of this host has the address"
+                + " 192.0.2.77");
+  }
+}
