@@ -83,6 +83,16 @@ final class ViewCollector implements MultiCollector {
             "sentinelha_state_unsaved",
             "1 while state cannot be written to disk",
             view.savingFails() ? 1 : 0));
+    all.add(
+        gauge(
+            "sentinelha_cluster_members",
+            "Members of the agreed list; 0 when there is none",
+            view.members()));
+    all.add(
+        gauge(
+            "sentinelha_cluster_electorate",
+            "Version of the list in which the voters last changed",
+            (double) view.electorateVersion()));
   }
 
   private void perPrimary(
@@ -128,6 +138,7 @@ final class ViewCollector implements MultiCollector {
             "Time since the primary's last valid answer",
             p -> (now - p.node().link().lastValidReply()) / MILLIS_PER_SECOND));
     own(primaries, all);
+    LossGauges.add(primaries, all);
   }
 
   private static void settings(List<PrimaryView> primaries, List<MetricSnapshot> all) {
@@ -170,6 +181,12 @@ final class ViewCollector implements MultiCollector {
             "sentinelha_failover_in_progress",
             "1 while this supervisor fails the primary over",
             p -> p.isFailingOver() ? 1 : 0));
+    all.add(
+        byName(
+            primaries,
+            "sentinelha_failover_paused",
+            "1 while no failover of the primary begins by itself",
+            p -> p.restraint().isPresent() ? 1 : 0));
     all.add(
         byName(
             primaries,

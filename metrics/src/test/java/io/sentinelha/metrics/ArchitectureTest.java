@@ -18,6 +18,7 @@ final class ArchitectureTest {
   private static final Set<String> SHOWN =
       Set.of(
           "io.sentinelha.core.engine.SupervisorView",
+          "io.sentinelha.core.engine.Account",
           "io.sentinelha.core.engine.LinkView",
           "io.sentinelha.core.engine.QuorumCheck",
           "io.sentinelha.core.engine.PrimarySettings",

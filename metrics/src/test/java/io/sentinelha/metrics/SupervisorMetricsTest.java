@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,20 @@ final class SupervisorMetricsTest {
             "sentinelha_promotable_replicas{master_name=\"orders\"} 1.0",
             "sentinelha_links_down{master_name=\"orders\"} 3.0")
         .noneSatisfy(line -> assertThat(line).contains("master_status=\"ok\""));
+  }
+
+  @Test
+  void whatAFailoverCostIsAFigureOnlyIfItIsKnown() {
+    assertThat(lines())
+        .contains(
+            "sentinelha_last_loss_bytes{certainty=\"exact\",master_name=\"orders\"} 100.0",
+            "sentinelha_last_loss_unknown{master_name=\"orders\"} 0.0",
+            "sentinelha_last_loss_window_seconds{master_name=\"orders\"} 2.5");
+
+    view.set(Views.of(Views.primary("orders", false, OptionalLong.empty())));
+    assertThat(lines())
+        .contains("sentinelha_last_loss_unknown{master_name=\"orders\"} 1.0")
+        .noneMatch(line -> line.startsWith("sentinelha_last_loss_bytes{"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.sentinelha.metrics;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkView;
@@ -34,6 +35,15 @@ final class Views {
 
   /** Up since ever, with two replicas and two peers; one of each is down and not connected. */
   static PrimaryView primary(String name, boolean down) {
+    return primary(name, down, OptionalLong.of(100));
+  }
+
+  /**
+   * The same after a failover.
+   *
+   * @param lost how many bytes that cost; empty when nothing tells
+   */
+  static PrimaryView primary(String name, boolean down, OptionalLong lost) {
     return new PrimaryView(
         name,
         new Endpoint("127.0.0.1", 6379),
@@ -49,7 +59,18 @@ final class Views {
         down,
         1,
         List.of(node(6380, Role.REPLICA, -1), node(6381, Role.REPLICA, 5_000)),
-        List.of(peer(26380, -1), peer(26381, 5_000)));
+        List.of(peer(26380, -1), peer(26381, 5_000)),
+        Optional.empty(),
+        Optional.of(
+            new Account.Loss(
+                OptionalLong.of(900),
+                Account.Loss.Source.REPORT_AFTERWARDS,
+                9_000,
+                OptionalLong.of(800),
+                lost,
+                lost.isPresent(),
+                6_000,
+                8_500)));
   }
 
   private static NodeView node(int port, Role role, long downSince) {
@@ -92,6 +113,7 @@ final class Views {
         9_000,
         Optional.empty(),
         Epoch.ZERO,
+        false,
         false);
   }
 

@@ -12,6 +12,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -132,6 +134,8 @@ final class ArchitectureTest {
         .definedBy(WHATIF)
         .layer("config")
         .definedBy(CORE + "config..")
+        .layer("bus")
+        .definedBy(CORE + "bus..")
         .layer("link")
         .definedBy(CORE + "link..")
         .layer("command")
@@ -142,12 +146,18 @@ final class ArchitectureTest {
         .definedBy(CORE + "history..")
         .layer("recorder")
         .definedBy(CORE + "recorder..")
+        .layer("discovery")
+        .definedBy(CORE + "discovery..")
+        .layer("membership")
+        .definedBy(CORE + "membership..")
         .layer("runtime")
         .definedBy(CORE + "runtime..")
         .whereLayer("runtime")
         .mayNotBeAccessedByAnyLayer()
         .whereLayer("config")
-        .mayOnlyBeAccessedByLayers("runtime")
+        .mayOnlyBeAccessedByLayers("membership", "runtime")
+        .whereLayer("bus")
+        .mayOnlyBeAccessedByLayers("membership", "runtime")
         .whereLayer("link")
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("command")
@@ -160,6 +170,10 @@ final class ArchitectureTest {
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("state")
         .mayOnlyBeAccessedByLayers("runtime")
+        .whereLayer("discovery")
+        .mayOnlyBeAccessedByLayers("membership", "runtime")
+        .whereLayer("membership")
+        .mayOnlyBeAccessedByLayers("command", "runtime")
         .check(OURS);
   }
 
@@ -168,8 +182,32 @@ final class ArchitectureTest {
     slices().matching("io.sentinelha.core.(*)..").should().beFreeOfCycles().check(OURS);
   }
 
+  /** The package above the others has the values, and knows none of them. */
   @Test
-  void linksAloneKnowLettuceAndFilesAloneAreJson() {
+  void theEnginesPackagesDoNotDependOnEachOtherInCircles() {
+    slices()
+        .assignedFrom(
+            new SliceAssignment() {
+              @Override
+              public SliceIdentifier getIdentifierOf(JavaClass type) {
+                String name = type.getPackageName();
+                return (name + ".").startsWith(CORE + "engine.")
+                    ? SliceIdentifier.of(name)
+                    : SliceIdentifier.ignore();
+              }
+
+              @Override
+              public String getDescription() {
+                return "packages of the engine";
+              }
+            })
+        .should()
+        .beFreeOfCycles()
+        .check(OURS);
+  }
+
+  @Test
+  void linksAloneKnowLettuceAndFilesAndDiscoveryAloneAreJson() {
     noClasses()
         .that()
         .resideOutsideOfPackage(CORE + "link..")
@@ -179,7 +217,8 @@ final class ArchitectureTest {
         .check(OURS);
     noClasses()
         .that()
-        .resideOutsideOfPackages(CORE + "config..", CORE + "history..")
+        .resideOutsideOfPackages(
+            CORE + "config..", CORE + "history..", CORE + "discovery..", CORE + "membership..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")

@@ -26,7 +26,9 @@ final class Events implements AutoCloseable {
           Pattern.compile("[+-]role-change .*"),
           // Where a test makes every pause too long, as often as each side looks at the clock.
           Pattern.compile("[+-]tilt .*"),
-          // Said by ours alone, of whoever seems to have copied a configuration.
+          // Said by ours alone: what a switch cost.
+          Pattern.compile("[+]loss .*"),
+          // The same, of whoever seems to have copied a configuration.
           Pattern.compile("[+]sentinel-same-id .*"));
 
   private final Side side;

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 final class Forecasts {
 
   private static final int NAME = 2;
-  private static final int FIELDS = 16;
+  private static final int FIELDS = 17;
 
   private final Supplier<SupervisorView> view;
   private final LongSupplier clock;
@@ -73,6 +73,7 @@ final class Forecasts {
     field(reply, "down-after-milliseconds", f.downAfterMillis());
     field(reply, "connection-refused-down-after-milliseconds", f.refusedDownAfterMillis());
     field(reply, "tilt-milliseconds", f.tiltMillis());
+    field(reply, "master-awaited-milliseconds", f.awaitedMillis());
     reply.bulk("sentinels").array(f.peers().size());
     f.peers().forEach(peer -> write(reply, peer));
     reply.bulk("replicas").array(f.replicas().size());

@@ -6,6 +6,8 @@ import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.membership.LiveOptions;
+import io.sentinelha.core.membership.Membership;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
@@ -30,8 +32,14 @@ final class GlobalConfig {
   private final Supplier<SupervisorView> view;
   private final Management management;
   private final Host host;
+  private final Supplier<Optional<Membership>> membership;
 
-  GlobalConfig(Supplier<SupervisorView> view, Management management, Host host) {
+  GlobalConfig(
+      Supplier<SupervisorView> view,
+      Management management,
+      Host host,
+      Supplier<Optional<Membership>> membership) {
+    this.membership = membership;
     this.view = view;
     this.management = management;
     this.host = host;
@@ -73,6 +81,7 @@ final class GlobalConfig {
     // Redis Sentinel shows it. Whoever must know it has it; whoever looks over a shoulder must not.
     values.put("sentinel-pass", me.peerAuth().password().map(p -> HIDDEN).orElse(""));
     values.put("loglevel", host.logLevel());
+    membership.get().ifPresent(cluster -> values.putAll(LiveOptions.of(cluster)));
     return values;
   }
 
@@ -101,6 +110,7 @@ final class GlobalConfig {
       }
     }
     Optional.ofNullable(options.get("loglevel")).ifPresent(host::setLogLevel);
+    setCluster(options);
     management.place(
         call,
         id ->
@@ -115,7 +125,21 @@ final class GlobalConfig {
                 Optional.ofNullable(options.get("announce-hostnames")).map(GlobalConfig::isYes)));
   }
 
+  private void setCluster(Map<String, String> options) {
+    Map<String, String> chosen = new LinkedHashMap<>(options);
+    chosen.keySet().removeIf(name -> !LiveOptions.isAboutCluster(name));
+    if (!chosen.isEmpty()) {
+      chosen.forEach(host::setLine);
+      membership.get().ifPresent(cluster -> LiveOptions.change(cluster, chosen));
+    }
+  }
+
   private Optional<String> objection(String name, String value) {
+    if (LiveOptions.isAboutCluster(name)) {
+      return membership.get().isEmpty()
+          ? Optional.of(ClusterCommands.NONE)
+          : LiveOptions.objection(name, value).map(why -> "ERR " + TextRule.printable(why));
+    }
     boolean valid =
         switch (name) {
           case "announce-ip" -> value.isEmpty() || HostName.canonical(value).isPresent();

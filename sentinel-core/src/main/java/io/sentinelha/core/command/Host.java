@@ -29,6 +29,9 @@ public interface Host {
   /** Changes the log level, to one of those words; it is saved with the configuration. */
   void setLogLevel(String level);
 
+  /** Has the next save of the configuration say this in a line of its own. */
+  void setLine(String directive, String value);
+
   /** Whether scripts cannot be changed while it runs. */
   boolean keepsScripts();
 

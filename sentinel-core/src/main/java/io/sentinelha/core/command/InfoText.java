@@ -69,10 +69,15 @@ public final class InfoText {
 
   private String server() {
     long uptime = host.uptimeSeconds();
-    return new Lines("Server")
-        .with("redis_version", COMPATIBLE_VERSION)
-        .with("sentinelha_version", host.version())
-        .with("sentinelha_votes", view.get().canVote() ? 1 : 0)
+    Lines lines =
+        new Lines("Server")
+            .with("redis_version", COMPATIBLE_VERSION)
+            .with("sentinelha_version", host.version())
+            .with("sentinelha_votes", view.get().canVote() ? 1 : 0);
+    if (view.get().electorate().isPresent()) { // Others count it by Redis Sentinel's rules if not.
+      lines.with("sentinelha_list", 1);
+    }
+    return lines
         .with("redis_mode", "sentinel")
         .with("os", property("os.name") + " " + property("os.version") + " " + machine())
         .with("arch_bits", 64)

@@ -53,6 +53,14 @@ final class InstanceFields {
         .settings()
         .reconfigScript()
         .ifPresent(path -> fields.add("client-reconfig-script", path));
+    primary
+        .restraint()
+        .filter(restraint -> restraint.until() > now)
+        .ifPresent(
+            restraint -> {
+              fields.add("failover-paused-for", restraint.until() - now);
+              fields.add("failover-paused-reason", restraint.reason());
+            });
     fields.writeTo(reply);
   }
 

@@ -1,13 +1,15 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.Candidate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Hello;
 import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextRule;
-import io.sentinelha.core.engine.Tuning;
+import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
@@ -21,12 +23,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /** The subcommands of SENTINEL that want something of the engine, and the hellos of peers. */
 final class Management {
+
+  private static final int HIGHEST_PORT = 65_535;
+  private static final long SWITCHOVER_MILLIS = 10_000;
+  private static final long LONGEST_SWITCHOVER_MILLIS = 600_000;
+
+  private static final long PAUSE_SECONDS = 300;
+  private static final int LONGEST_REASON = 256;
+
+  /** Far above any time of day, and far enough below the last number to be exceeded. */
+  private static final long HIGHEST_STAMP = 1L << 52;
 
   private static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
 
@@ -62,6 +75,8 @@ final class Management {
       reply.error(ByteText.toBytes(refused.text()));
     } else if (answer instanceof Reply.Count count) {
       reply.integer(count.value());
+    } else if (answer instanceof Reply.Told told) {
+      reply.simple(told.text());
     } else if (answer instanceof Reply.DownState state) {
       reply.array(3).integer(state.down() ? 1 : 0);
       reply.bulk(state.leader()).integer(state.leaderEpoch());
@@ -80,11 +95,19 @@ final class Management {
       return;
     }
     String ip = request.text(2);
-    String candidate = request.text(5);
+    Candidate candidate = Candidate.read(request.text(5));
     // Peers ask about hundreds of primaries at once, and each vote must be saved first.
     OpenReply later = call.leaveOpen();
     orders.place(
-        id -> new Event.IsDownAsked(id, ip, port.getAsLong(), epoch.getAsLong(), candidate),
+        id ->
+            new Event.IsDownAsked(
+                id,
+                ip,
+                port.getAsLong(),
+                epoch.getAsLong(),
+                candidate.id(),
+                candidate.electorate(),
+                candidate.ordered()),
         answer -> later.complete(to -> write(to, answer)));
   }
 
@@ -190,6 +213,99 @@ final class Management {
     }
   }
 
+  void switchover(Call call) {
+    Args request = call.args();
+    String name = request.text(2);
+    Optional<Endpoint> to = Optional.empty();
+    long timeout = SWITCHOVER_MILLIS;
+    int next = 3;
+    if (request.count() >= next + 3 && request.is(next, "to")) {
+      OptionalLong port = request.integer(next + 2);
+      if (port.isEmpty() || port.getAsLong() < 1 || port.getAsLong() > HIGHEST_PORT) {
+        call.reply().error("ERR Invalid port");
+        return;
+      }
+      to = Optional.of(new Endpoint(request.text(next + 1), (int) port.getAsLong()));
+      next += 3;
+    }
+    if (request.count() == next + 2 && request.is(next, "timeout")) {
+      timeout = request.integer(next + 1).orElse(0);
+      if (timeout < 1 || timeout > LONGEST_SWITCHOVER_MILLIS) {
+        call.reply()
+            .error("ERR TIMEOUT must be 1 to " + LONGEST_SWITCHOVER_MILLIS + " milliseconds");
+        return;
+      }
+      next += 2;
+    }
+    if (request.count() != next) {
+      call.reply()
+          .error("ERR syntax error: SENTINEL SWITCHOVER <name> [TO <host> <port>] [TIMEOUT <ms>]");
+      return;
+    }
+    Optional<Endpoint> wanted = to;
+    long millis = timeout;
+    place(call, id -> new Event.Switchover(id, name, wanted, millis));
+  }
+
+  /** Without a stamp it is an operator's; with one, a peer hands an order on. */
+  void pause(Call call) {
+    Args request = call.args();
+    String name = request.text(2);
+    int next = 3;
+    long seconds = PAUSE_SECONDS;
+    if (request.count() > next && !request.is(next, "reason") && !request.is(next, "stamp")) {
+      seconds = request.integer(next).orElse(0);
+      next++;
+    }
+    String reason = "";
+    if (request.count() >= next + 2 && request.is(next, "reason")) {
+      reason = request.text(next + 1);
+      next += 2;
+    }
+    long longest = TimeUnit.MILLISECONDS.toSeconds(Pauses.LONGEST_MILLIS);
+    OptionalLong stamp = stamp(request, next);
+    if (stamp.isEmpty()) {
+      call.reply().error("ERR syntax error: SENTINEL PAUSE <name> [<seconds>] [REASON <text>]");
+    } else if (seconds < 1 || seconds > longest) {
+      call.reply().error("ERR A pause lasts 1 to " + longest + " seconds");
+    } else if (TextRule.hasControl(reason) || TextRule.isLonger(reason, LONGEST_REASON)) {
+      call.reply()
+          .error("ERR A reason has at most " + LONGEST_REASON + " bytes and no control characters");
+    } else {
+      pause(call, name, TimeUnit.SECONDS.toMillis(seconds), stamp.getAsLong(), reason);
+    }
+  }
+
+  void resume(Call call) {
+    Args request = call.args();
+    OptionalLong stamp = stamp(request, 3);
+    if (stamp.isEmpty()) {
+      call.reply().error("ERR syntax error: SENTINEL RESUME <name>");
+    } else {
+      pause(call, request.text(2), 0, stamp.getAsLong(), "");
+    }
+  }
+
+  private void pause(Call call, String name, long millis, long stamp, String reason) {
+    String words = reason.replace('"', '\''); // It stands in quotes where it is told.
+    long wall = System.currentTimeMillis();
+    place(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, words));
+  }
+
+  /** The stamp that ends a request; 0 for none, and empty when something else stands there. */
+  private static OptionalLong stamp(Args request, int at) {
+    if (request.count() == at) {
+      return OptionalLong.of(0);
+    }
+    OptionalLong stamp =
+        request.count() == at + 2 && request.is(at, "stamp")
+            ? request.integer(at + 1)
+            : OptionalLong.empty();
+    boolean isSound =
+        stamp.isPresent() && stamp.getAsLong() > 0 && stamp.getAsLong() <= HIGHEST_STAMP;
+    return isSound ? stamp : OptionalLong.empty();
+  }
+
   void flushConfig(Call call) {
     place(call, Event.FlushConfig::new);
   }
@@ -203,7 +319,7 @@ final class Management {
       periods.forEach((name, value) -> reply.bulk(name).bulk(value.toString()));
       return;
     }
-    Map<Tuning.Period, Long> changes = new LinkedHashMap<>();
+    Map<Period, Long> changes = new LinkedHashMap<>();
     Optional<String> objection = readPeriods(request, changes);
     if (objection.isEmpty()) {
       place(call, id -> new Event.Retune(id, changes));
@@ -214,10 +330,10 @@ final class Management {
     place(call, id -> new Event.Retune(id, changes), answer -> answer.error(text));
   }
 
-  private static Optional<String> readPeriods(Args request, Map<Tuning.Period, Long> into) {
+  private static Optional<String> readPeriods(Args request, Map<Period, Long> into) {
     for (int i = 2; i < request.count(); i += 2) {
       String name = request.text(i);
-      Optional<Tuning.Period> period = Tuning.Period.named(name);
+      Optional<Period> period = Period.named(name);
       if (period.isEmpty() || i + 1 == request.count()) {
         return Optional.of(
             "ERR Unknown option or number of arguments for SENTINEL DEBUG '"

@@ -1,11 +1,13 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.membership.Membership;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Registry;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -21,11 +23,13 @@ public final class SentinelCommands {
   private final GlobalConfig config;
   private final InfoText info;
   private final Host host;
+  private final ClusterCommands cluster;
 
   /**
    * @param view the last published view
    * @param clock the clock of the view's moments, in milliseconds
    * @param aside runs what takes longer than others should wait
+   * @param membership empty when this supervisor has no list of members
    */
   public SentinelCommands(
       Supplier<SupervisorView> view,
@@ -33,14 +37,16 @@ public final class SentinelCommands {
       Orders orders,
       Host host,
       PastFailovers past,
-      Executor aside) {
+      Executor aside,
+      Supplier<Optional<Membership>> membership) {
+    this.cluster = new ClusterCommands(membership);
     this.view = view;
     this.host = host;
     this.inspection = new Inspection(view, clock, host);
     this.forecasts = new Forecasts(view, clock, aside);
     this.management = new Management(view, orders, host);
     this.retrospection = new Retrospection(view, past);
-    this.config = new GlobalConfig(view, management, host);
+    this.config = new GlobalConfig(view, management, host, membership);
     this.info = new InfoText(view, clock, host);
   }
 
@@ -71,7 +77,11 @@ public final class SentinelCommands {
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)
+        .on("sentinel|switchover", management::switchover)
+        .on("sentinel|pause", management::pause)
+        .on("sentinel|resume", management::resume)
         .on("sentinel|flushconfig", management::flushConfig)
+        .on("sentinel|cluster", cluster::handle)
         .on("sentinel|config", config::handle)
         .on("sentinel|debug", management::debug)
         .on("sentinel|simulate-failure", management::simulateFailure)

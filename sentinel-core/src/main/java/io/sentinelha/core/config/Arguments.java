@@ -71,6 +71,9 @@ final class Arguments {
   }
 
   private String hint() {
+    if (words.get(0).equals("=")) {
+      return " (no '=' belongs there)";
+    }
     boolean comment = words.stream().skip(1).anyMatch(word -> word.startsWith("#"));
     return comment ? " (a comment needs a line of its own)" : " (a value with blanks needs quotes)";
   }

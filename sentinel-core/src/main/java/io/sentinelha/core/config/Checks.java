@@ -60,7 +60,9 @@ final class Checks {
   }
 
   private boolean hasSecrets() {
+    Origin cluster = result.origins.get("cluster.secret");
     return result.server.requirePass.isPresent()
+        || (cluster != null && cluster.line() > 0)
         || result.state.peerLogin.password().isPresent()
         || result.state.primaries.values().stream()
             .anyMatch(primary -> primary.settings.auth().password().isPresent());

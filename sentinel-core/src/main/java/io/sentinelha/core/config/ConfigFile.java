@@ -151,6 +151,11 @@ public final class ConfigFile {
     return new OwnFile(sources, ".history.json");
   }
 
+  /** The file of the cluster's members. */
+  public OwnFile cluster() {
+    return new OwnFile(sources, ".cluster.json");
+  }
+
   /** Saves a state. Returns when it is durable or it is known that it is not; never throws. */
   public SaveResult save(DurableState state) {
     return save(state, Map.of());

@@ -57,9 +57,14 @@ final class ConfigReader {
     Interpretation result = Interpreter.interpret(expansion, Set.copyOf(side.removed()));
     problems.addAll(result.problems());
     problems.addAll(Overlay.apply(side, sideName(), result));
+    problems.addAll(
+        ClusterDirectives.judge(result, sources.variables(), sources.name(), elsewhere));
     if (elsewhere) {
       problems.stream().filter(ThisMachine::isToBlame).forEach(result.warnings::add);
       problems.removeIf(ThisMachine::isToBlame);
+    }
+    if (problems.isEmpty()) {
+      UserDirective.objection(result, !elsewhere).ifPresent(problems::add);
     }
     if (problems.isEmpty() && !elsewhere) {
       TlsDirectives.objection(result).ifPresent(problems::add);

@@ -1,8 +1,10 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.config.cluster.Variables;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,13 +19,16 @@ import java.util.Optional;
  * @param stdin read once, and only when an argument asks for it
  * @param stateDirectory when given, the main file is never written: what must be remembered goes
  *     into a file in this folder
+ * @param variables what the environment says about the cluster: it wins over the file, and the
+ *     arguments win over it; never written into the file
  */
 public record ConfigSource(
     Optional<String> file,
     Path workingDirectory,
     List<String> arguments,
     InputStream stdin,
-    Optional<Path> stateDirectory) {
+    Optional<Path> stateDirectory,
+    Variables variables) {
 
   public ConfigSource {
     workingDirectory = workingDirectory.toAbsolutePath().normalize();
@@ -37,7 +42,12 @@ public record ConfigSource(
 
   private static ConfigSource of(Optional<String> file) {
     return new ConfigSource(
-        file, Path.of(""), List.of(), InputStream.nullInputStream(), Optional.empty());
+        file,
+        Path.of(""),
+        List.of(),
+        InputStream.nullInputStream(),
+        Optional.empty(),
+        Variables.NONE);
   }
 
   /**
@@ -51,18 +61,25 @@ public record ConfigSource(
   }
 
   public ConfigSource withArguments(List<String> value) {
-    return new ConfigSource(file, workingDirectory, value, stdin, stateDirectory);
+    return new ConfigSource(file, workingDirectory, value, stdin, stateDirectory, variables);
   }
 
   public ConfigSource withWorkingDirectory(Path value) {
-    return new ConfigSource(file, value, arguments, stdin, stateDirectory);
+    return new ConfigSource(file, value, arguments, stdin, stateDirectory, variables);
   }
 
   public ConfigSource withStdin(InputStream value) {
-    return new ConfigSource(file, workingDirectory, arguments, value, stateDirectory);
+    return new ConfigSource(file, workingDirectory, arguments, value, stateDirectory, variables);
   }
 
   public ConfigSource withStateDirectory(Path value) {
-    return new ConfigSource(file, workingDirectory, arguments, stdin, Optional.of(value));
+    return new ConfigSource(
+        file, workingDirectory, arguments, stdin, Optional.of(value), variables);
+  }
+
+  /** Takes the environment of a process. */
+  public ConfigSource withEnvironment(Map<String, String> value) {
+    return new ConfigSource(
+        file, workingDirectory, arguments, stdin, stateDirectory, Variables.of(value));
   }
 }

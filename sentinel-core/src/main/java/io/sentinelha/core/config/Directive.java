@@ -96,6 +96,10 @@ public record Directive(
     return scope == Scope.PRIMARY ? ("<name> " + arguments).strip() : arguments;
   }
 
+  boolean isAboutCluster() {
+    return scope == Scope.SERVER && ClusterDirectives.isMeant(name);
+  }
+
   boolean isCalled(String word) {
     return name.equals(word) || aliases.contains(word);
   }

@@ -14,9 +14,12 @@ final class DirectiveTables {
 
   static String print(List<Directive> directives) {
     StringBuilder page = new StringBuilder();
+    List<Directive> cluster = directives.stream().filter(Directive::isAboutCluster).toList();
+    List<Directive> others = directives.stream().filter(d -> !d.isAboutCluster()).toList();
     table(page, "About one primary", directives, Scope.PRIMARY);
     table(page, "About this supervisor", directives, Scope.SENTINEL);
-    table(page, "About the process", directives, Scope.SERVER);
+    table(page, "About the process", others, Scope.SERVER);
+    table(page, "About the cluster", cluster, Scope.SERVER);
     refused(page, directives);
     ineffective(page, directives);
     return page.toString();

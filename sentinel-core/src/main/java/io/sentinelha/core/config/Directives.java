@@ -20,7 +20,8 @@ public final class Directives {
 
   private static Map<String, ServerDirective> serverByName() {
     Map<String, ServerDirective> byName = new HashMap<>();
-    ServerDirectives.ALL.forEach(directive -> byName.put(directive.info().name(), directive));
+    ServerDirectives.ALL.forEach(
+        directive -> byName.put(ClusterDirectives.comparable(directive.info().name()), directive));
     return byName;
   }
 
@@ -59,7 +60,7 @@ public final class Directives {
   }
 
   static Optional<ServerDirective> server(String name) {
-    return Optional.ofNullable(SERVER.get(name));
+    return Optional.ofNullable(SERVER.get(ClusterDirectives.comparable(name)));
   }
 
   static Optional<StateDirective<StateDraft, ?>> sentinel(String name) {
@@ -71,7 +72,8 @@ public final class Directives {
   }
 
   static boolean isIneffective(String name) {
-    return INEFFECTIVE.containsKey(name) || name.indexOf('.') >= 0;
+    return INEFFECTIVE.containsKey(name)
+        || (name.indexOf('.') >= 0 && !ClusterDirectives.isMeant(name));
   }
 
   /**
@@ -83,6 +85,7 @@ public final class Directives {
   static Optional<String> nearest(String name, boolean isSentinel) {
     return all().stream()
         .filter(directive -> Spelling.isNear(name, directive.name()))
+        .filter(directive -> directive.isAboutCluster() || !ClusterDirectives.isMeant(name))
         .min(
             Comparator.comparingInt((Directive d) -> Spelling.distance(name, d.name()))
                 .thenComparing(directive -> isSentinel == isServer(directive))

@@ -68,8 +68,8 @@ final class Interpreter {
   }
 
   private void server(Statement statement) {
-    String name = statement.name();
-    Optional<ServerDirective> directive = Directives.server(name);
+    Optional<ServerDirective> directive = Directives.server(statement.name());
+    String name = directive.map(d -> d.info().name()).orElse(statement.name());
     Arguments said = new Arguments(statement.arguments());
     Arguments arguments = directive.filter(d -> d.isList()).isPresent() ? said.unquoted() : said;
     try {

@@ -63,7 +63,8 @@ final class Normal {
         primary.leaderEpoch(),
         of(primary.settings()),
         List.copyOf(replicas),
-        peers(primary.peers(), myId));
+        peers(primary.peers(), myId),
+        primary.pause());
   }
 
   private static List<Peer> peers(List<Peer> peers, String myId) {
@@ -92,6 +93,7 @@ final class Normal {
         .withFailoverTimeoutMillis(readable(settings.failoverTimeoutMillis()))
         .withRebootDownAfterMillis(readable(settings.rebootDownAfterMillis()))
         .withRefusedDownAfterMillis(readable(settings.refusedDownAfterMillis()))
+        .withFailoverCooldownMillis(readable(settings.failoverCooldownMillis()))
         .withRenamedCommands(renamed);
   }
 

@@ -29,6 +29,11 @@ public final class OwnFile {
     return sources.beside(suffix);
   }
 
+  /** Where the file is, for a person. */
+  public String name() throws IOException {
+    return path().toString();
+  }
+
   /** The whole content; empty when there is no file. */
   public Optional<byte[]> read() throws IOException {
     try {

@@ -5,16 +5,19 @@ import static io.sentinelha.core.config.SentinelDirectives.ifAny;
 import static io.sentinelha.core.config.SentinelDirectives.one;
 
 import io.sentinelha.core.config.StateDirective.Shape;
+import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.WriteSafety;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -116,6 +119,65 @@ final class PrimaryDirectives {
                   .own(),
               (draft, args) -> guard(draft, least(draft), args.natural(0, 1)),
               settings -> settings.guard().maxLagSeconds()),
+          text(
+              Directive.primary(
+                      "promotion-order",
+                      "<priority|offset>",
+                      "priority",
+                      "what decides first between replicas that are fit: their priority, or who has"
+                          + " the most data")
+                  .own(),
+              (draft, args) ->
+                  draft.settings =
+                      draft.settings.withOffsetFirst(isFirst(args.value(0), "offset", "priority")),
+              primary -> primary.settings().offsetFirst() ? "offset" : ""),
+          text(
+              Directive.primary(
+                      "failover-pauses-writes",
+                      "<yes|no>",
+                      "yes",
+                      "whether SENTINEL FAILOVER lets writes wait, so that none is lost")
+                  .own(),
+              (draft, args) ->
+                  draft.settings =
+                      draft.settings.withFailsOverAtOnce(!isFirst(args.value(0), "yes", "no")),
+              primary -> primary.settings().failsOverAtOnce() ? "no" : ""),
+          setting(
+              Directive.primary(
+                      "failover-cooldown",
+                      "<ms>",
+                      "0",
+                      "how long after a failover none begins by itself; 0 for no such rule")
+                  .own(),
+              (draft, args) ->
+                  draft.settings = draft.settings.withFailoverCooldownMillis(args.natural(0, 0)),
+              settings -> settings.failoverCooldownMillis()),
+          new StateDirective<>(
+              Directive.primary(
+                      "failover-pause",
+                      "<until> <stamp> <reason>",
+                      "",
+                      "SENTINEL PAUSE is in effect until then, in milliseconds since 1970")
+                  .own(),
+              3,
+              3,
+              Shape.MANY,
+              PrimaryDirectives::pause,
+              primary -> primary.pause().map(PrimaryDirectives::words).stream().toList(),
+              draft -> draft.pause = Optional.empty()),
+          text(
+              Directive.primary(
+                      "write-safety",
+                      "<none|guarded|lossless>",
+                      "none",
+                      "how much is done so that no acknowledged write is lost")
+                  .own(),
+              (draft, args) ->
+                  draft.settings = draft.settings.withWriteSafety(writeSafety(args.value(0))),
+              primary -> {
+                WriteSafety level = primary.settings().writeSafety();
+                return level == WriteSafety.NONE ? "" : level.wireName();
+              }),
           epochLine(
               Directive.primary("config-epoch", "<n>", "0", "version of the primary's address"),
               (draft, args) -> draft.configEpoch = draft.configEpoch.max(args.epoch(0)),
@@ -184,6 +246,19 @@ final class PrimaryDirectives {
       StateDirective.Effect<PrimaryDraft> effect,
       Function<Primary, List<List<String>>> show) {
     return new StateDirective<>(info, 1, 1, Shape.ALWAYS, effect, show, draft -> {});
+  }
+
+  /** Which of two words it is, in whatever case. */
+  private static boolean isFirst(String value, String one, String other) throws BadValue {
+    if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
+      throw new BadValue("must be " + one + " or " + other, value);
+    }
+    return value.equalsIgnoreCase(one);
+  }
+
+  private static WriteSafety writeSafety(String value) throws BadValue {
+    return WriteSafety.of(value)
+        .orElseThrow(() -> new BadValue("must be none, guarded or lossless", value));
   }
 
   private static String program(PrimaryDraft draft, Arguments args) throws BadValue {
@@ -259,6 +334,16 @@ final class PrimaryDirectives {
     if (before != null) {
       throw new BadValue("must name a peer once", peer.runId());
     }
+  }
+
+  private static void pause(PrimaryDraft draft, Arguments args) throws BadValue {
+    long until = args.integer(0, "end", 0, Long.MAX_VALUE);
+    long stamp = args.integer(1, "stamp", 0, Long.MAX_VALUE);
+    draft.pause = Optional.of(new DurableState.Pause(stamp, until, args.value(2)));
+  }
+
+  private static List<String> words(DurableState.Pause pause) {
+    return List.of(Long.toString(pause.until()), Long.toString(pause.stamp()), pause.reason());
   }
 
   private static void renameCommand(PrimaryDraft draft, Arguments args) throws BadValue {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -22,6 +23,8 @@ final class PrimaryDraft {
   final Map<String, String> renamedCommands = new LinkedHashMap<>();
   final Set<Endpoint> replicas = new LinkedHashSet<>();
   final Map<String, DurableState.Peer> peers = new LinkedHashMap<>();
+
+  Optional<DurableState.Pause> pause = Optional.empty();
 
   /** Where relative names of programs start. */
   final Path directory;
@@ -51,6 +54,7 @@ final class PrimaryDraft {
         leaderEpoch,
         settings.withRenamedCommands(renamedCommands),
         replicas.stream().filter(replica -> !replica.equals(address)).toList(),
-        peers.values().stream().filter(peer -> !peer.runId().equals(myId)).toList());
+        peers.values().stream().filter(peer -> !peer.runId().equals(myId)).toList(),
+        pause);
   }
 }

@@ -199,10 +199,17 @@ final class Rewriter {
                 }
               } else if (!old.isEmpty()) {
                 set(old.get(old.size() - 1), wanted.get(0)); // The last one counts.
-              } else if (!Difference.isStandard(name, wanted)) {
+              } else if (!isOwn(name) && !Difference.isStandard(name, wanted)) {
                 appended.add(StateLines.text(name, wanted.get(0)));
               }
             });
+  }
+
+  /** Redis refuses a file that says it; so it is added to the state file instead. */
+  private static boolean isOwn(String name) {
+    return Directives.server(name)
+        .filter(directive -> directive.info().effect() == Directive.Effect.OWN)
+        .isPresent();
   }
 
   /** Lines that cannot be changed would define a user twice. */

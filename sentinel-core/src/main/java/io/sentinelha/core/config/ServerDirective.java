@@ -21,7 +21,7 @@ record ServerDirective(Directive info, int least, int most, Effect effect) {
 
   /** Whether Redis takes its arguments in one pair of quotes too. */
   boolean isList() {
-    return LISTS.contains(info.name());
+    return LISTS.contains(info.name()) || (info.isAboutCluster() && most > 1);
   }
 
   void apply(ServerDraft draft, Arguments arguments) throws BadValue {
@@ -36,6 +36,6 @@ record ServerDirective(Directive info, int least, int most, Effect effect) {
 
   /** Whether a second line takes everything back that a first one said. */
   boolean saysOneThing() {
-    return most == 1;
+    return most == 1 || info.isAboutCluster();
   }
 }

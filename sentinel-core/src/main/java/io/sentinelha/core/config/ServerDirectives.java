@@ -69,7 +69,7 @@ final class ServerDirectives {
               1,
               ANY,
               UserDirective::apply),
-          one("aclfile", "<path>", "", "file with users, instead of user lines")
+          one(UserDirective.FILE, "<path>", "", "file with users, instead of user lines")
               .to(UserDirective::file),
           one("maxclients", "<n>", "10000", "connections at a time")
               .to((draft, args) -> draft.mostClients = args.integer(0, "", 1, MOST_CLIENTS)),
@@ -144,7 +144,7 @@ final class ServerDirectives {
               .to((draft, args) -> draft.metricsBind = args.address(0, "")));
 
   static final List<ServerDirective> ALL =
-      Stream.of(OWN, TlsDirectives.ALL).flatMap(List::stream).toList();
+      Stream.of(OWN, TlsDirectives.ALL, ClusterDirectives.ALL).flatMap(List::stream).toList();
 
   private ServerDirectives() {}
 

@@ -5,6 +5,7 @@ import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.OutputLimit;
 import io.sentinelha.core.config.ServerSettings.ShutdownFlag;
 import io.sentinelha.core.config.ServerSettings.Supervision;
+import io.sentinelha.core.config.cluster.ClusterDraft;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -59,6 +60,8 @@ final class ServerDraft {
   Optional<DefaultUser> defaultUser = Optional.empty();
   Optional<String> aclFile = Optional.empty();
 
+  final ClusterDraft cluster = new ClusterDraft();
+
   ServerDraft(Path directory) {
     this.directory = directory;
   }
@@ -88,7 +91,8 @@ final class ServerDraft {
         new ServerSettings.Metrics(metricsPort, metricsBind),
         requirePass,
         new ServerSettings.Users(users, aclFile),
-        new ServerSettings.Tls(tlsPort, tlsLinks, tls));
+        new ServerSettings.Tls(tlsPort, tlsLinks, tls),
+        cluster.settings(directory));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.ClusterSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,6 +18,8 @@ import java.util.Set;
  *     no {@code sentinel-pass} is set; empty for none
  * @param users who may log in
  * @param tls what is encrypted
+ * @param cluster the cluster that this supervisor belongs to, with an agreed list of members; empty
+ *     when no directive speaks of one: then others are learned of as Redis Sentinel does it
  */
 public record ServerSettings(
     Listen listen,
@@ -26,7 +29,8 @@ public record ServerSettings(
     Metrics metrics,
     Optional<String> requirePass,
     Users users,
-    Tls tls) {
+    Tls tls,
+    Optional<ClusterSettings> cluster) {
 
   /** Never shows the password: this text may end up in a log. */
   @Override

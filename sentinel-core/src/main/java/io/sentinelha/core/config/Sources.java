@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class Sources {
     if (commandLine.readsStdin()) {
       appendices.add(new Expander.Appendix("stdin", readStdin(source), true));
     }
+    ClusterDirectives.lines(source.variables()).forEach(appendices::add);
     appendices.add(new Expander.Appendix(Origin.COMMAND_LINE.file(), commandLine.lines(), false));
     return new Sources(source, files, appendices);
   }
@@ -51,6 +53,10 @@ final class Sources {
       String rule = "cannot be read (" + IoReason.of(e) + ")";
       throw new ConfigException(List.of(Problem.ofFile("stdin", rule)));
     }
+  }
+
+  Variables variables() {
+    return source.variables();
   }
 
   FileOps files() {

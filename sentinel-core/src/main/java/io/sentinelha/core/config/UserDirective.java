@@ -11,6 +11,7 @@ import java.util.Optional;
 final class UserDirective {
 
   static final String NAME = "user";
+  static final String FILE = "aclfile";
   private static final String DEFAULT = "default";
   private static final String COMMANDS = "/io/sentinelha/core/commands.txt";
 
@@ -44,10 +45,36 @@ final class UserDirective {
     draft.aclFile = name.isEmpty() ? Optional.empty() : Optional.of(name);
   }
 
-  private static Login read(String name, List<String> rules) throws BadValue {
-    RuleReader reader = new RuleReader(CommandTable.of(UserDirective.class, COMMANDS));
+  /**
+   * Why no supervisor starts with the file of users.
+   *
+   * @param isHere whether the file is one of this machine, and can be read
+   */
+  static Optional<Problem> objection(Interpretation result, boolean isHere) {
+    if (result.server.aclFile.isEmpty()) {
+      return Optional.empty();
+    }
+    String name = result.server.aclFile.get();
     try {
-      return reader.read(name, rules);
+      RuleReader.requireNoneBesideFile(result.server.users.keySet());
+      if (isHere) {
+        reader().read(result.server.directory.resolve(name));
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      Origin origin = result.origins.getOrDefault(FILE, new Origin("state file", 0));
+      String rule = "cannot be used: " + e.getMessage();
+      return Optional.of(new Problem(origin, FILE, Optional.empty(), rule, Optional.empty()));
+    }
+  }
+
+  private static RuleReader reader() {
+    return new RuleReader(CommandTable.of(UserDirective.class, COMMANDS));
+  }
+
+  private static Login read(String name, List<String> rules) throws BadValue {
+    try {
+      return reader().read(name, rules);
     } catch (IllegalArgumentException e) {
       throw new BadValue("must have rules of Redis for the user '" + name + "': " + e.getMessage());
     }

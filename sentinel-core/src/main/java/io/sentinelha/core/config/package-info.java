@@ -10,9 +10,9 @@
  * that what is not understood is written back unchanged. Values become text, which must be UTF-8,
  * only when a directive asks for them.
  *
- * <p>Knows the values of package {@code engine} (which does not know this package), {@code
- * io.sentinelha.quorum}, the JDK, Jackson for the side file, and SLF4J. Used by {@code runtime} and
- * by the command line.
+ * <p>Knows the values of packages {@code engine} and {@code cluster} (which do not know this
+ * package), {@code io.sentinelha.quorum}, the JDK, Jackson for the side file, and SLF4J. Used by
+ * {@code runtime} and by the command line.
  */
 @NullMarked
 package io.sentinelha.core.config;

@@ -11,7 +11,8 @@ import java.util.OptionalLong;
 
 /**
  * What one supervisor saw and did in one attempt to fail a primary over: its own, or another's as
- * far as it was noticed here. Moments are of this engine's clock.
+ * far as it was noticed here. Or what it saw of a restart after which the primary lacked data, and
+ * nobody took its place. Moments are of this engine's clock.
  *
  * @param epoch of the attempt; together with the primary's name it is the same on every supervisor
  * @param supervisor who tells
@@ -25,6 +26,7 @@ import java.util.OptionalLong;
  * @param timeline in the order in which it happened
  * @param omitted moments that are not in the timeline because it would have become too long
  * @param supervisors addresses of the other supervisors that were known, by id
+ * @param restart names the primary's new life if this is about a restart; otherwise empty
  */
 public record Account(
     String primary,
@@ -46,7 +48,10 @@ public record Account(
     List<Vote> votes,
     List<Verdict> verdicts,
     Map<String, Endpoint> supervisors,
-    Optional<Loss> loss) {
+    Optional<Loss> loss,
+    @Since(2) String restart) {
+
+  private static final int SHORT_ID = 8;
 
   public Account {
     timeline = List.copyOf(timeline);
@@ -75,7 +80,9 @@ public record Account(
     RESTART_TOO_LONG("restarted and did not come up in time"),
     CAME_BACK_EMPTY("came back without its data, which the replicas still have"),
     ORDERED("ordered by an operator"),
-    UNSEEN("not seen by this supervisor itself");
+    UNSEEN("not seen by this supervisor itself"),
+    @Since(2)
+    WENT_BACK("restarted, and came back without data that it had");
 
     private final String text;
 
@@ -93,7 +100,10 @@ public record Account(
     /** There is a new primary. */
     SWITCHED,
     /** It was given up; a later attempt has an account of its own. */
-    ABORTED
+    ABORTED,
+    /** There was none: the primary came back by itself. */
+    @Since(2)
+    STAYED
   }
 
   /** What happened at one moment. */
@@ -122,7 +132,12 @@ public record Account(
     TIME_IS_UP,
     SWITCHED,
     ABORTED,
-    FORMER_IS_BACK
+    FORMER_IS_BACK,
+    @Since(2)
+    HELD_BACK,
+    /** The primary's process is another one. */
+    @Since(2)
+    RESTARTED
   }
 
   /**
@@ -170,20 +185,48 @@ public record Account(
 
   /**
    * What of the former primary's stream of writes the new one lacks. Offsets count bytes, the
-   * server's own heartbeats among them.
+   * server's own heartbeats and the supervisors' hellos among them.
    *
    * @param formerOffset how far the former primary is known to have come
    * @param knownFrom where that is known from
    * @param knownAt when it was so far
    * @param keptOffset up to which byte the new primary continues that stream
-   * @param bytes what is lost at least; empty when the two cannot be compared
+   * @param bytes what is lost, at least; empty when nothing that was compared says how much
+   * @param isExact whether {@code bytes} are all: the former primary took nothing behind its offset
+   * @param missingFrom the last moment from before which nothing is missing; -1 when none is known
+   * @param missingUntil when the former primary's writes had ended; -1 when that is not known
    */
   public record Loss(
       OptionalLong formerOffset,
       Source knownFrom,
       long knownAt,
       OptionalLong keptOffset,
-      OptionalLong bytes) {
+      OptionalLong bytes,
+      @Since(2) boolean isExact,
+      @Since(2) long missingFrom,
+      @Since(2) long missingUntil) {
+
+    /** What the figure is worth. */
+    public enum Certainty {
+      EXACT,
+      AT_LEAST,
+      /** Anything from nothing to all that was written in that time. */
+      UNKNOWN
+    }
+
+    public Certainty certainty() {
+      if (isExact && bytes.isPresent()) {
+        return Certainty.EXACT;
+      }
+      return bytes.orElse(0) > 0 ? Certainty.AT_LEAST : Certainty.UNKNOWN;
+    }
+
+    /** For how long writes were taken that may be missing; empty when an end is not known. */
+    public OptionalLong window() {
+      return missingFrom < 0 || missingUntil < missingFrom
+          ? OptionalLong.empty()
+          : OptionalLong.of(missingUntil - missingFrom);
+    }
 
     public enum Source {
       NOTHING("the former master never reported an offset"),
@@ -216,7 +259,7 @@ public record Account(
   }
 
   /** The same with what became known later. */
-  Account with(Optional<Moment> moment, Loss newLoss) {
+  public Account with(Optional<Moment> moment, Loss newLoss) {
     List<Moment> longer = new ArrayList<>(timeline);
     moment.ifPresent(longer::add);
     return new Account(
@@ -239,12 +282,15 @@ public record Account(
         votes,
         verdicts,
         supervisors,
-        Optional.of(newLoss));
+        Optional.of(newLoss),
+        restart);
   }
 
   /** A name that is the same on every supervisor. */
   public String id() {
-    return primary + ":" + epoch;
+    return restart.isEmpty()
+        ? primary + ":" + epoch
+        : primary + ":restart-" + restart.substring(0, Math.min(SHORT_ID, restart.length()));
   }
 
   /** How long each phase took, in milliseconds; those that did not come to their end are absent. */

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Everything a supervisor must find again after a crash: who it is, what it promised (epochs and
@@ -69,6 +70,7 @@ public record DurableState(
    * @param leaderEpoch the epoch of the last vote given for this primary
    * @param replicas every replica remembered, never {@code address} itself
    * @param peers every other supervisor known to watch this primary
+   * @param pause while no failover begins by itself
    */
   public record Primary(
       String name,
@@ -77,11 +79,24 @@ public record DurableState(
       Epoch leaderEpoch,
       PrimarySettings settings,
       List<Endpoint> replicas,
-      List<Peer> peers) {
+      List<Peer> peers,
+      @Since(2) Optional<Pause> pause) {
 
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
+    }
+
+    /** One whose failovers are not paused. */
+    public Primary(
+        String name,
+        Endpoint address,
+        Epoch configEpoch,
+        Epoch leaderEpoch,
+        PrimarySettings settings,
+        List<Endpoint> replicas,
+        List<Peer> peers) {
+      this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, Optional.empty());
     }
 
     /** Whether a host name stands in place of any address. */
@@ -98,4 +113,13 @@ public record DurableState(
    * @param runId its id, as it says
    */
   public record Peer(String runId, Endpoint address) {}
+
+  /**
+   * An order that no failover begins by itself.
+   *
+   * @param stamp tells the later of two such orders
+   * @param until when it ends, in milliseconds since 1970
+   */
+  @Since(2)
+  public record Pause(long stamp, long until, String reason) {}
 }

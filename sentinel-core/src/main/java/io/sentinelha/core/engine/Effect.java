@@ -91,5 +91,9 @@ public sealed interface Effect
   record LookUp(String name) implements Effect {}
 
   /** End the process with this status, as {@code SENTINEL SIMULATE-FAILURE} asked. */
-  record Exit(int status) implements Effect {}
+  record Exit(int status) implements Effect {
+
+    /** The status is that of Redis Sentinel. */
+    public static final Exit SIMULATED_CRASH = new Exit(99);
+  }
 }

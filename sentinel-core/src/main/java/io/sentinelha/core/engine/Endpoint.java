@@ -10,7 +10,7 @@ package io.sentinelha.core.engine;
 public record Endpoint(String host, int port) {
 
   /** Nobody can be reached here. */
-  static final Endpoint NOWHERE = new Endpoint("", 0);
+  public static final Endpoint NOWHERE = new Endpoint("", 0);
 
   public Endpoint {
     if (port < 0 || port > 65535) {

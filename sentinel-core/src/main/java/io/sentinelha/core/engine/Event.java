@@ -42,7 +42,13 @@ public sealed interface Event
         Event.WritesPaused,
         Event.HandOver,
         Event.Heard,
-        Event.LookedUp {
+        Event.LookedUp,
+        Event.Voters,
+        Event.Switchover,
+        Event.PrimaryLeaves,
+        Event.PauseFailovers,
+        Event.FailoversPaused,
+        Event.FenceAnswered {
 
   /** Begin: the state was loaded and the listener is open. */
   record Started() implements Event {}
@@ -156,6 +162,28 @@ public sealed interface Event
   @Since(2)
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
+  /**
+   * The answer to {@link Request.FenceReplica}.
+   *
+   * @param epoch the highest one of a fence there, as far as the answer tells
+   * @param offset how far the data of a fenced replica go
+   */
+  @Since(2)
+  record FenceAnswered(LinkId link, long attempt, FenceOutcome outcome, long epoch, long offset)
+      implements Event {}
+
+  /** What became of a request to fence a replica, or to let it go on. */
+  @Since(2)
+  enum FenceOutcome {
+    FENCED,
+    FOLLOWS,
+    /** The epoch is over there. */
+    STALE,
+    /** The server has no fences. */
+    UNKNOWN,
+    REFUSED
+  }
+
   // What others say.
 
   /** A hello was heard on a data node's pub/sub channel. */
@@ -164,15 +192,46 @@ public sealed interface Event
   /** A hello was handed over by the peer itself. */
   record HelloTold(String payload) implements Event {}
 
+  /** A server that is about to stop, and heard on its pub/sub channel, wants to hand over. */
+  @Since(2)
+  record PrimaryLeaves(LinkId link, long attempt, Farewell farewell) implements Event {}
+
   /**
    * A peer asks whether a primary is down, and perhaps for a vote.
    *
    * @param requestId to be given back with the answer
    * @param epoch any number at all
    * @param candidate who wants the vote; {@code *} for no vote
+   * @param electorate the version of those among whom it counts votes; 0 when nobody agreed on them
+   * @param ordered whether an operator wants that failover
    */
-  record IsDownAsked(long requestId, String ip, long port, long epoch, String candidate)
+  record IsDownAsked(
+      long requestId,
+      String ip,
+      long port,
+      long epoch,
+      String candidate,
+      @Since(2) long electorate,
+      @Since(2) boolean ordered)
+      implements Event {
+    public IsDownAsked(long requestId, String ip, long port, long epoch, String candidate) {
+      this(requestId, ip, port, epoch, candidate, 0, false);
+    }
+
+    public IsDownAsked(
+        long requestId, String ip, long port, long epoch, String candidate, long electorate) {
+      this(requestId, ip, port, epoch, candidate, electorate, false);
+    }
+  }
+
+  /** The answer to {@link Request.PauseFailovers}. */
+  @Since(2)
+  record FailoversPaused(LinkId link, long attempt, long primaryId, long stamp, boolean accepted)
       implements Event {}
+
+  /** The cluster has agreed on who votes. */
+  @Since(2)
+  record Voters(Electorate electorate) implements Event {}
 
   // What the disk says.
 
@@ -200,6 +259,29 @@ public sealed interface Event
   @Since(2)
   record HandOver(long requestId, String name) implements Event {}
 
+  /**
+   * The same by agreement of a majority, and with all or nothing.
+   *
+   * @param to the replica that is to be promoted; empty for the best one
+   * @param timeoutMillis after which writes must go on
+   */
+  @Since(2)
+  record Switchover(long requestId, String name, Optional<Endpoint> to, long timeoutMillis)
+      implements Event {}
+
+  /**
+   * No failover of a primary may begin by itself for so long. Peers hand such orders on, and what
+   * is left of one is given again after a restart.
+   *
+   * @param millis 0 when they may begin again
+   * @param wall the present time in milliseconds since 1970
+   * @param stamp tells the later of two orders; 0 for one that an operator gives here and now
+   */
+  @Since(2)
+  record PauseFailovers(
+      long requestId, String name, long millis, long wall, long stamp, String reason)
+      implements Event {}
+
   record FlushConfig(long requestId) implements Event {}
 
   /** Change what is given; an empty text unsets. */
@@ -213,7 +295,7 @@ public sealed interface Event
       @Since(2) Optional<Boolean> announcesNames)
       implements Event {}
 
-  record Retune(long requestId, Map<Tuning.Period, Long> periods) implements Event {}
+  record Retune(long requestId, Map<Period, Long> periods) implements Event {}
 
   /** Die at the marked points of the next failover; for tests of a group's resilience. */
   record SimulateFailure(long requestId, boolean afterElection, boolean afterPromotion)

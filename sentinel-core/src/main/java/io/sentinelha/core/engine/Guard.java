@@ -7,11 +7,20 @@ package io.sentinelha.core.engine;
  *
  * @param minReplicas the primary's {@code min-replicas-to-write}; 0 leaves the primary alone
  * @param maxLagSeconds the primary's {@code min-replicas-max-lag}; at least 1
+ * @param syncReplicas the primary's {@code sync-replicas}: so many have a write before it is
+ *     acknowledged; 0 leaves that alone, {@link #UNKNOWN} was read from a server without it
  */
-public record Guard(int minReplicas, int maxLagSeconds) {
+public record Guard(int minReplicas, int maxLagSeconds, @Since(2) int syncReplicas) {
+
+  /** What a server has that cannot hold replies back. */
+  public static final int UNKNOWN = -1;
 
   /** Leaves the primary's own settings alone; the lag is the servers' default. */
   public static final Guard OFF = new Guard(0, 10);
+
+  public Guard(int minReplicas, int maxLagSeconds) {
+    this(minReplicas, maxLagSeconds, 0);
+  }
 
   public Guard {
     if (minReplicas < 0 || maxLagSeconds < 1) {
@@ -25,5 +34,23 @@ public record Guard(int minReplicas, int maxLagSeconds) {
 
   public boolean isOn() {
     return minReplicas > 0;
+  }
+
+  /** Whether replies to writes wait for replicas. */
+  public boolean isSynchronous() {
+    return syncReplicas > 0;
+  }
+
+  public Guard withSyncReplicas(int value) {
+    return new Guard(minReplicas, maxLagSeconds, value);
+  }
+
+  /** Whether a server that has these settings does all that it can do of this. */
+  public boolean isMetBy(Guard found) {
+    return minReplicas == found.minReplicas
+        && maxLagSeconds == found.maxLagSeconds
+        && (!isSynchronous()
+            || found.syncReplicas == UNKNOWN
+            || syncReplicas == found.syncReplicas);
   }
 }

@@ -70,7 +70,7 @@ public record Hello(
   }
 
   /** Whether it speaks of machines by their host names. */
-  boolean hasNames() {
+  public boolean hasNames() {
     return HostName.isName(from.host()) || HostName.isName(primary.host());
   }
 

@@ -7,5 +7,5 @@ package io.sentinelha.core.engine;
 public record LinkId(long value) {
 
   /** No link at all. */
-  static final LinkId NONE = new LinkId(0);
+  public static final LinkId NONE = new LinkId(0);
 }

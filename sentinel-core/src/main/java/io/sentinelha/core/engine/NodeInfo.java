@@ -23,9 +23,11 @@ import java.util.OptionalLong;
  * @param keepsMore whether a replica keeps its data because its primary came back without some of
  *     them; only the bundled server says so
  * @param isLoading whether it is reading its data from disk
- * @param isInCluster whether it is in cluster mode, where it cannot be told whom to follow
+ * @param isInCluster whether it is in cluster mode, where it cannot be told whom to follow; of a
+ *     supervisor, whether it has a list of those who vote
  * @param isOurKind whether a supervisor says so, and not Redis Sentinel
  * @param abstains whether a supervisor says that it cannot vote at present
+ * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
@@ -50,7 +52,8 @@ public record NodeInfo(
     @Since(2) boolean isInCluster,
     @Since(2) OptionalLong keys,
     @Since(2) boolean isOurKind,
-    @Since(2) boolean abstains) {
+    @Since(2) boolean abstains,
+    @Since(2) long fencedIn) {
 
   private static final String KEYSPACE = "# Keyspace";
 
@@ -80,7 +83,8 @@ public record NodeInfo(
         isInCluster,
         keys,
         isOurKind,
-        abstains);
+        abstains,
+        fencedIn);
   }
 
   /** Reads the text of an INFO reply; lines that make no sense are passed over. */
@@ -108,6 +112,7 @@ public record NodeInfo(
     private boolean isInCluster;
     private boolean isOurKind;
     private boolean abstains;
+    private long fencedIn;
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
     private Optional<String> replId2 = Optional.empty();
@@ -137,7 +142,7 @@ public record NodeInfo(
         case "loading" -> isLoading = value.equals("1");
         case "sentinelha_version" -> isOurKind = true;
         case "sentinelha_votes" -> abstains = value.equals("0");
-        case "cluster_enabled" -> isInCluster = value.equals("1");
+        case "cluster_enabled", "sentinelha_list" -> isInCluster = value.equals("1");
         default -> replicaLine(key, value);
       }
     }
@@ -153,6 +158,7 @@ public record NodeInfo(
         case "master_refused_empty" -> refusesEmpty = value.equals("1");
         case "replica_incomplete" -> isIncomplete = value.equals("1");
         case "master_lost_writes" -> keepsMore = value.equals("1");
+        case "replication_fenced_epoch" -> fencedIn = number(value).orElse(0);
         default -> {
           attachedReplica(key, value);
           database(key, value);
@@ -253,7 +259,8 @@ public record NodeInfo(
           isInCluster,
           keys,
           isOurKind,
-          abstains);
+          abstains,
+          fencedIn);
     }
   }
 }

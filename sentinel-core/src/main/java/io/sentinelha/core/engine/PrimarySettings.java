@@ -23,6 +23,12 @@ import java.util.Optional;
  * @param guard what is enforced on the primary against writes nobody replicates
  * @param notificationScript program that is run on every event that is a warning
  * @param reconfigScript program that is run when the primary has moved
+ * @param offsetFirst whether the replica with the most data is promoted before one of a smaller
+ *     priority
+ * @param failsOverAtOnce whether an ordered failover does not let writes wait first
+ * @param failoverCooldownMillis how long after a failover none begins by itself; 0 (the default)
+ *     for no such rule
+ * @param writeSafety what is done beyond that for acknowledged writes
  */
 public record PrimarySettings(
     int quorum,
@@ -35,11 +41,18 @@ public record PrimarySettings(
     long refusedDownAfterMillis,
     Guard guard,
     @Since(2) Optional<String> notificationScript,
-    @Since(2) Optional<String> reconfigScript) {
+    @Since(2) Optional<String> reconfigScript,
+    @Since(2) boolean offsetFirst,
+    @Since(2) boolean failsOverAtOnce,
+    @Since(2) long failoverCooldownMillis,
+    @Since(2) WriteSafety writeSafety) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
   public static final int DEFAULT_PARALLEL_SYNCS = 1;
+
+  /** Replicas speak once a second, and servers count in whole seconds. */
+  private static final Guard STANDARD_GUARD = new Guard(1, 3);
 
   public PrimarySettings {
     requireAtLeast(1, quorum, "quorum");
@@ -48,6 +61,7 @@ public record PrimarySettings(
     requireAtLeast(0, parallelSyncs, "parallel-syncs");
     requireAtLeast(0, rebootDownAfterMillis, "master-reboot-down-after-period");
     requireAtLeast(0, refusedDownAfterMillis, "connection-refused-down-after-milliseconds");
+    requireAtLeast(0, failoverCooldownMillis, "failover-cooldown");
     renamedCommands = Map.copyOf(renamedCommands);
   }
 
@@ -69,7 +83,24 @@ public record PrimarySettings(
         0,
         Guard.OFF,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false,
+        false,
+        0,
+        WriteSafety.NONE);
+  }
+
+  /** What is kept on the primary: the operator's own figures if there are any, or the level's. */
+  public Guard enforcedGuard() {
+    if (writeSafety == WriteSafety.NONE) {
+      return guard;
+    }
+    Guard kept = guard.isOn() ? guard : STANDARD_GUARD;
+    return isLossless() ? kept.withSyncReplicas(kept.minReplicas()) : kept;
+  }
+
+  public boolean isLossless() {
+    return writeSafety == WriteSafety.LOSSLESS;
   }
 
   private static void requireAtLeast(long least, long value, String directive) {
@@ -115,6 +146,22 @@ public record PrimarySettings(
     return copy(c -> c.refusedDownAfterMillis = value);
   }
 
+  public PrimarySettings withOffsetFirst(boolean value) {
+    return copy(c -> c.offsetFirst = value);
+  }
+
+  public PrimarySettings withFailsOverAtOnce(boolean value) {
+    return copy(c -> c.failsOverAtOnce = value);
+  }
+
+  public PrimarySettings withFailoverCooldownMillis(long value) {
+    return copy(c -> c.failoverCooldownMillis = value);
+  }
+
+  public PrimarySettings withWriteSafety(WriteSafety value) {
+    return copy(c -> c.writeSafety = value);
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }
@@ -148,6 +195,10 @@ public record PrimarySettings(
     private Guard guard;
     private Optional<String> notificationScript;
     private Optional<String> reconfigScript;
+    private boolean offsetFirst;
+    private boolean failsOverAtOnce;
+    private long failoverCooldownMillis;
+    private WriteSafety writeSafety;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -161,6 +212,10 @@ public record PrimarySettings(
       guard = from.guard;
       notificationScript = from.notificationScript;
       reconfigScript = from.reconfigScript;
+      offsetFirst = from.offsetFirst;
+      failsOverAtOnce = from.failsOverAtOnce;
+      failoverCooldownMillis = from.failoverCooldownMillis;
+      writeSafety = from.writeSafety;
     }
 
     private PrimarySettings freeze() {
@@ -175,7 +230,11 @@ public record PrimarySettings(
           refusedDownAfterMillis,
           guard,
           notificationScript,
-          reconfigScript);
+          reconfigScript,
+          offsetFirst,
+          failsOverAtOnce,
+          failoverCooldownMillis,
+          writeSafety);
     }
   }
 }

@@ -3,22 +3,25 @@ package io.sentinelha.core.engine;
 import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Whether a failover could be agreed on and led now.
+ * Whether a failover could be agreed on and led now, and would be.
  *
  * @param usable supervisors that are not down and can vote
  * @param quorum whether they are enough to find the primary objectively down
  * @param majority whether they are enough to elect a leader
+ * @param restraint why none begins by itself all the same
  */
-public record QuorumCheck(int usable, boolean quorum, boolean majority) {
+public record QuorumCheck(
+    int usable, boolean quorum, boolean majority, Optional<Restraint> restraint) {
 
-  static QuorumCheck of(int usable, int voters, int wanted) {
-    return new QuorumCheck(usable, usable >= wanted, usable >= Ballot.majority(voters));
+  static QuorumCheck of(int usable, int voters, int wanted, Optional<Restraint> restraint) {
+    return new QuorumCheck(usable, usable >= wanted, usable >= Ballot.majority(voters), restraint);
   }
 
   public boolean isPassed() {
-    return quorum && majority;
+    return quorum && majority && restraint.isEmpty();
   }
 
   /** The reply to SENTINEL CKQUORUM, without the sign that tells a status from an error. */
@@ -26,6 +29,12 @@ public record QuorumCheck(int usable, boolean quorum, boolean majority) {
     String count = usable + " usable Sentinels. ";
     if (isPassed()) {
       return "OK " + count + "Quorum and failover authorization can be reached";
+    }
+    if (quorum && majority) {
+      return "PAUSED "
+          + count
+          + "No failover begins by itself: "
+          + restraint.orElseThrow().reason();
     }
     List<String> missing = new ArrayList<>();
     if (!quorum) {

@@ -6,7 +6,8 @@ package io.sentinelha.core.engine;
  * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
  * and none without a clause, because the compiler's own order depends on who names them.
  */
-public sealed interface Reply permits Reply.Done, Reply.Refused, Reply.Count, Reply.DownState {
+public sealed interface Reply
+    permits Reply.Done, Reply.Refused, Reply.Count, Reply.DownState, Reply.Told {
 
   Reply OK = new Done();
 
@@ -29,4 +30,8 @@ public sealed interface Reply permits Reply.Done, Reply.Refused, Reply.Count, Re
    * @param leader whom it voted for in {@code leaderEpoch}; {@code *} for nobody
    */
   record DownState(boolean down, String leader, long leaderEpoch) implements Reply {}
+
+  /** The command was carried out, and there is something to say about it. */
+  @Since(2)
+  record Told(String text) implements Reply {}
 }

@@ -18,7 +18,9 @@ public sealed interface Request
         Request.KillScript,
         Request.ReadGuard,
         Request.SetGuard,
-        Request.PauseWrites {
+        Request.PauseWrites,
+        Request.PauseFailovers,
+        Request.FenceReplica {
 
   /** Are you there? */
   record Ping() implements Request {}
@@ -40,9 +42,22 @@ public sealed interface Request
    * @param address the primary's address: peers know it by that, not by name
    * @param epoch the asker's epoch; with a candidate, the election's
    * @param candidate the id that wants the vote; empty to ask about the primary only
+   * @param electorate the version of those among whom votes are counted; 0 when nobody agreed on
+   *     them
+   * @param ordered whether an operator wants that failover; only said where it matters
    */
-  record IsDown(long primaryId, Endpoint address, long epoch, Optional<String> candidate)
-      implements Request {}
+  record IsDown(
+      long primaryId,
+      Endpoint address,
+      long epoch,
+      Optional<String> candidate,
+      @Since(2) long electorate,
+      @Since(2) boolean ordered)
+      implements Request {
+    public IsDown(long primaryId, Endpoint address, long epoch, Optional<String> candidate) {
+      this(primaryId, address, epoch, candidate, 0, false);
+    }
+  }
 
   /**
    * Become a replica of somebody, or a primary, in one transaction that also saves the node's
@@ -69,7 +84,29 @@ public sealed interface Request
    * Let clients that write wait. Answered by {@code WritesPaused}.
    *
    * @param millis after so long the node goes on by itself; 0 to go on at once
+   * @param cuts whether clients are sent away, too, so that they ask where the primary is
    */
   @Since(2)
-  record PauseWrites(long millis) implements Request {}
+  record PauseWrites(long millis, boolean cuts) implements Request {}
+
+  /**
+   * Tell a peer that no failover of a primary may begin by itself. Answered by {@code
+   * FailoversPaused}.
+   *
+   * @param millis for how much longer; 0 when they may begin again
+   * @param stamp tells the later of two such orders
+   */
+  @Since(2)
+  record PauseFailovers(long primaryId, String name, long millis, long stamp, String reason)
+      implements Request {}
+
+  /**
+   * Follow nobody until told whom, so that what is answered now stays true; or follow again, unless
+   * somebody has fenced the node in a later epoch. Answered by {@code FenceAnswered}.
+   *
+   * @param epoch of the failover
+   * @param up whether to stop following, or to go on
+   */
+  @Since(2)
+  record FenceReplica(long epoch, boolean up) implements Request {}
 }

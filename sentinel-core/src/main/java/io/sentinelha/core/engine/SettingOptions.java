@@ -11,7 +11,7 @@ import java.util.Set;
  * The options of {@code SENTINEL SET}: applied one by one, those before a bad one staying in
  * effect.
  */
-final class SettingOptions {
+public final class SettingOptions {
 
   /** All of them, in lower case. */
   static final Set<String> NAMES =
@@ -28,6 +28,10 @@ final class SettingOptions {
           "connection-refused-down-after-milliseconds",
           "min-replicas-to-write",
           "min-replicas-max-lag",
+          "promotion-order",
+          "failover-pauses-writes",
+          "failover-cooldown",
+          "write-safety",
           "notification-script",
           "client-reconfig-script");
 
@@ -36,17 +40,18 @@ final class SettingOptions {
    *
    * @param shown the option and its value as they may be shown: a password is not
    */
-  record Applied(PrimarySettings settings, String shown, int consumed, boolean changesAuth) {}
+  public record Applied(
+      PrimarySettings settings, String shown, int consumed, boolean changesAuth) {}
 
   /** An option that cannot be applied; carries the error for the client. */
-  static final class BadOption extends Exception {
+  public static final class BadOption extends Exception {
     private static final long serialVersionUID = 1L;
 
     BadOption(String text) {
       super(text, null, false, false);
     }
 
-    String text() {
+    public String text() {
       return String.valueOf(getMessage());
     }
   }
@@ -58,7 +63,8 @@ final class SettingOptions {
    *
    * @throws BadOption if it is unknown, lacks its value or has a bad one
    */
-  static Applied apply(PrimarySettings settings, List<String> words, int index) throws BadOption {
+  public static Applied apply(PrimarySettings settings, List<String> words, int index)
+      throws BadOption {
     String name = words.get(index);
     String option = name.toLowerCase(Locale.ROOT);
     int values = words.size() - index - 1;
@@ -106,6 +112,11 @@ final class SettingOptions {
           s.withGuard(new Guard(smallNumber(name, value, 0), s.guard().maxLagSeconds()));
       case "min-replicas-max-lag" ->
           s.withGuard(new Guard(s.guard().minReplicas(), smallNumber(name, value, 1)));
+      case "promotion-order" -> s.withOffsetFirst(isFirst(name, value, "offset", "priority"));
+      case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
+      case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
+      case "write-safety" ->
+          s.withWriteSafety(WriteSafety.of(value).orElseThrow(() -> invalid(name, value)));
       case "notification-script" -> s.withNotificationScript(value);
       case "client-reconfig-script" -> s.withReconfigScript(value);
       default -> throw unknown(name);
@@ -127,6 +138,14 @@ final class SettingOptions {
       names.put(standard, to);
     }
     return names;
+  }
+
+  private static boolean isFirst(String option, String value, String one, String other)
+      throws BadOption {
+    if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
+      throw invalid(option, value);
+    }
+    return value.equalsIgnoreCase(one);
   }
 
   private static int smallNumber(String option, String value, int least) throws BadOption {

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  * @param periods the tunable periods by wire name, in order, in milliseconds
  * @param simulatedFailures the crashes that were ordered: 1 after an election, 2 after a promotion
  * @param primaries by name, in the order in which they were added
+ * @param electorate who votes; empty when all do that watch a primary
  */
 public record SupervisorView(
     String myId,
@@ -28,10 +29,35 @@ public record SupervisorView(
     boolean savingFails,
     Map<String, Long> periods,
     int simulatedFailures,
-    Map<String, PrimaryView> primaries) {
+    Map<String, PrimaryView> primaries,
+    Optional<Electorate> electorate) {
 
   public SupervisorView {
     primaries = Collections.unmodifiableMap(new LinkedHashMap<>(primaries));
+  }
+
+  /** One of a supervisor that is in no cluster. */
+  public SupervisorView(
+      String myId,
+      Epoch currentEpoch,
+      DurableState.Identity identity,
+      long tiltSince,
+      long tilts,
+      boolean savingFails,
+      Map<String, Long> periods,
+      int simulatedFailures,
+      Map<String, PrimaryView> primaries) {
+    this(
+        myId,
+        currentEpoch,
+        identity,
+        tiltSince,
+        tilts,
+        savingFails,
+        periods,
+        simulatedFailures,
+        primaries,
+        Optional.empty());
   }
 
   /**
@@ -44,6 +70,8 @@ public record SupervisorView(
    * @param failover the stage of this supervisor's own failover, by its wire name
    * @param guardUnsatisfied whether too few replicas keep up for the primary to take writes
    * @param promotable how many replicas could be promoted now
+   * @param restraint why no failover begins by itself, if none may
+   * @param lastLoss what the last failover cost, or a restart without one
    */
   public record PrimaryView(
       String name,
@@ -57,7 +85,9 @@ public record SupervisorView(
       boolean guardUnsatisfied,
       int promotable,
       List<NodeView> replicas,
-      List<PeerView> peers) {
+      List<PeerView> peers,
+      Optional<Restraint> restraint,
+      Optional<Account.Loss> lastLoss) {
 
     /** Whether this supervisor is failing it over. */
     public boolean isFailingOver() {
@@ -75,9 +105,28 @@ public record SupervisorView(
 
   /** Whether a failover of a primary could be agreed on and led now. */
   public QuorumCheck checkQuorum(PrimaryView primary) {
-    int peers = (int) primary.peers().stream().filter(p -> !p.isDown() && !p.abstains()).count();
-    int usable = canVote() ? peers + 1 : peers;
-    return QuorumCheck.of(usable, primary.peers().size() + 1, primary.settings().quorum());
+    int peers =
+        (int)
+            primary.peers().stream()
+                .filter(p -> !p.isDown() && !p.abstains() && isVoter(p.runId()))
+                .count();
+    int usable = canVote() && isVoter(myId) ? peers + 1 : peers;
+    int voters = electorate.map(Electorate::size).orElse(primary.peers().size() + 1);
+    return QuorumCheck.of(usable, voters, primary.settings().quorum(), primary.restraint());
+  }
+
+  private boolean isVoter(String id) {
+    return electorate.map(e -> e.counts(id)).orElse(true);
+  }
+
+  /** How many vote, where that was agreed on; 0 otherwise. */
+  public int members() {
+    return electorate.map(e -> e.voters().size()).orElse(0);
+  }
+
+  /** The version of that agreement; 0 when there is none. */
+  public long electorateVersion() {
+    return Electorate.versionOf(electorate);
   }
 
   /** Whether this supervisor itself can agree to anything: it must trust its clock and its disk. */
@@ -147,7 +196,8 @@ public record SupervisorView(
       long heardAt,
       Optional<String> votedFor,
       Epoch votedIn,
-      boolean abstains) {
+      boolean abstains,
+      boolean isPlain) {
 
     public boolean isDown() {
       return downSince >= 0;

@@ -100,11 +100,14 @@ final class AccountJson {
         .loss()
         .ifPresent(
             loss -> {
+              json.put("certainty", word(loss.certainty()));
               json.put("atLeastBytes", number(loss.bytes()));
               json.put("formerOffset", number(loss.formerOffset()));
               json.put("keptOffset", number(loss.keptOffset()));
               json.put("knownFrom", word(loss.knownFrom()));
               json.put("knownAt", time(loss.knownAt()));
+              json.put("missingFrom", time(loss.missingFrom()));
+              json.put("missingUntil", time(loss.missingUntil()));
             });
     return json;
   }

@@ -124,6 +124,7 @@ record Entry(
     json.path("phaseMillis")
         .properties()
         .forEach(phase -> fields.put(phase.getKey() + "-ms", phase.getValue().asText()));
+    fields.put("loss", text(json.path("loss").path("certainty")));
     fields.put("lost-bytes-at-least", text(json.path("loss").path("atLeastBytes")));
     return fields;
   }

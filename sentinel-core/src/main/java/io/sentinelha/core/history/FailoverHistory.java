@@ -46,6 +46,9 @@ public final class FailoverHistory implements AutoCloseable {
   private static final long LONGEST_END_MILLIS = 200;
   private static final String ACCOUNTS = "accounts";
 
+  /** Since 2 a loss says what its figure is worth; see {@link FirstForm}. */
+  private static final int VERSION = 2;
+
   private final HistoryFile file;
   private final LongSupplier offset;
   private final Bounds bounds;
@@ -94,7 +97,7 @@ public final class FailoverHistory implements AutoCloseable {
         if (!(account instanceof ObjectNode object)) {
           throw new IOException("what should be an account in it is none");
         }
-        entries.add(Entry.old(object));
+        entries.add(Entry.old(FirstForm.renewed(object)));
       }
       trim();
     } catch (IOException e) {
@@ -254,7 +257,8 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   private byte[] content() {
-    StringBuilder text = new StringBuilder("{\"version\":1,\"").append(ACCOUNTS).append("\":[\n");
+    StringBuilder text = new StringBuilder("{\"version\":").append(VERSION);
+    text.append(",\"").append(ACCOUNTS).append("\":[\n");
     String separator = "";
     for (Entry entry : entries) {
       text.append(separator).append(entry.json());

@@ -12,9 +12,9 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Farewell;
 import io.sentinelha.core.engine.Hello;
 import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.util.concurrent.TimeUnit;
@@ -202,18 +202,13 @@ final class Conversation {
     }
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(new InetSocketAddress(host, DISCARD_PORT));
-      return plain(socket.getLocalAddress());
+      return Lookups.plain(socket.getLocalAddress());
     } catch (SocketException e) {
-      log.atWarn().addKeyValue("address", order.address()).setCause(e).log("no local address");
+      log.atWarn()
+          .addKeyValue("address", order.address())
+          .log("no local address: {}", e.getMessage());
       return host.indexOf(':') >= 0 ? "::1" : "127.0.0.1";
     }
-  }
-
-  /** The address without the name of an interface behind it. */
-  private static String plain(InetAddress address) {
-    String text = address.getHostAddress();
-    int zone = text.indexOf('%');
-    return zone < 0 ? text : text.substring(0, zone);
   }
 
   void send(Effect.Send request) {
@@ -249,7 +244,10 @@ final class Conversation {
     @Override
     public void message(String channel, String message) {
       if (channel.equals(Hello.CHANNEL)) {
-        sink.accept(new Event.HelloHeard(order.link(), order.attempt(), message));
+        sink.accept(
+            Farewell.parse(message)
+                .<Event>map(f -> new Event.PrimaryLeaves(order.link(), order.attempt(), f))
+                .orElseGet(() -> new Event.HelloHeard(order.link(), order.attempt(), message)));
       }
     }
   }

@@ -273,9 +273,9 @@ public final class LettuceLinks implements Links {
         .thenAccept(address -> sink.accept(new Event.LookedUp(order.name(), address)));
   }
 
-  /** Finds out whether a host name leads anywhere; answers on any thread. */
-  public void lookUp(String name, Consumer<Boolean> then) {
-    lookups.find(name).thenAccept(address -> then.accept(address.isPresent()));
+  /** Finds out where a host name leads, if anywhere; answers on any thread. */
+  public void lookUp(String name, Consumer<Optional<String>> then) {
+    lookups.find(name).thenAccept(then);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sentinelha.core.link;
 
 import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.IpLiteral;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
@@ -86,10 +87,12 @@ final class Lookups implements AutoCloseable {
     return Arrays.stream(InetAddress.getAllByName(name)).map(Lookups::plain).toList();
   }
 
-  private static String plain(InetAddress address) {
-    String text = address.getHostAddress();
+  /** The one spelling of an address that all others are compared with, without its interface. */
+  static String plain(InetAddress address) {
+    String text = address.getHostAddress(); // Of IPv6 all groups, and perhaps %eth0.
     int zone = text.indexOf('%');
-    return zone < 0 ? text : text.substring(0, zone);
+    String digits = zone < 0 ? text : text.substring(0, zone);
+    return IpLiteral.canonical(digits).orElse(digits);
   }
 
   private Name name(String text) {

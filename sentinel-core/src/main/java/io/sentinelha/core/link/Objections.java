@@ -20,6 +20,9 @@ final class Objections {
   private static final Logger log = LoggerFactory.getLogger(Objections.class);
   private static final String LOGIN = "AUTH";
 
+  /** Only the bundled server has it, and the others do without. */
+  private static final String OURS = "REPLICATION";
+
   /** A login, a right or a name is missing. Other errors are answers, or pass with the moment. */
   private static final Pattern REFUSAL =
       Pattern.compile(
@@ -91,7 +94,8 @@ final class Objections {
   /** A command was answered with an error, which may be an objection. */
   void answered(String command, String error) {
     boolean atLogin = command.equals(LOGIN) && !NEEDS_NO_PASSWORD.matcher(error).matches();
-    if (atLogin || REFUSAL.matcher(error).matches()) {
+    boolean isMissedNowhere = command.equals(OURS) && error.startsWith("ERR unknown command");
+    if (atLogin || (REFUSAL.matcher(error).matches() && !isMissedNowhere)) {
       refused(command, error);
     }
   }

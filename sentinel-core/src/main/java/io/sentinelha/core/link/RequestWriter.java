@@ -1,5 +1,6 @@
 package io.sentinelha.core.link;
 
+import io.sentinelha.core.engine.Candidate;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.PingReply;
@@ -18,8 +19,11 @@ final class RequestWriter {
 
   private static final String MIN_REPLICAS = "min-replicas-to-write";
   private static final String MAX_LAG = "min-replicas-max-lag";
+  private static final String SYNC_REPLICAS = "sync-replicas";
   private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
   private static final String OLD_MAX_LAG = "min-slaves-max-lag";
+
+  private static final long MILLIS_PER_SECOND = 1_000;
 
   private final Links.Sink sink;
   private final Objections objections;
@@ -57,7 +61,7 @@ final class RequestWriter {
           "SCRIPT",
           "KILL");
     } else if (request instanceof Request.ReadGuard) {
-      to.list(answer -> sink.accept(guard(order, answer)), "CONFIG", "GET", "min-*");
+      readGuard(to, order);
     } else if (request instanceof Request.SetGuard set) {
       setGuard(to, set.guard());
       to.list(
@@ -67,6 +71,14 @@ final class RequestWriter {
           "REWRITE");
     } else if (request instanceof Request.PauseWrites pause) {
       pauseWrites(to, order, pause);
+    } else if (request instanceof Request.PauseFailovers pause) {
+      pauseFailovers(to, order, pause);
+    } else if (request instanceof Request.FenceReplica fence) {
+      to.list(
+          answer -> sink.accept(FenceReply.read(order, fence, answer)),
+          "REPLICATION",
+          fence.up() ? "FENCE" : "UNFENCE",
+          Long.toString(fence.epoch()));
     } else {
       throw new AssertionError("no command for " + request);
     }
@@ -99,6 +111,8 @@ final class RequestWriter {
     return text.startsWith("BUSY") ? PingReply.BUSY : PingReply.OTHER;
   }
 
+  private static final Candidate NOBODY = new Candidate("*", 0);
+
   private static Event info(Effect.Send order, Answer<String> answer) {
     return new Event.InfoAnswered(
         order.link(), order.attempt(), answer.value().map(NodeInfo::parse));
@@ -112,7 +126,11 @@ final class RequestWriter {
         question.address().host(),
         Integer.toString(question.address().port()),
         Long.toString(question.epoch()),
-        question.candidate().orElse("*"));
+        question
+            .candidate()
+            .map(id -> new Candidate(id, question.electorate(), question.ordered()))
+            .orElse(NOBODY)
+            .toString());
   }
 
   private static Event downState(
@@ -198,7 +216,34 @@ final class RequestWriter {
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
       to.list(done, "CLIENT", "PAUSE", Long.toString(pause.millis()), "WRITE");
+      if (pause.cuts()) {
+        to.forget("CLIENT", "KILL", "TYPE", "normal");
+      }
     }
+  }
+
+  private void pauseFailovers(Commands to, Effect.Send order, Request.PauseFailovers pause) {
+    List<String> words = new ArrayList<>();
+    words.add(pause.millis() == 0 ? "RESUME" : "PAUSE");
+    words.add(pause.name());
+    if (pause.millis() > 0) {
+      words.add(Long.toString((pause.millis() + MILLIS_PER_SECOND - 1) / MILLIS_PER_SECOND));
+      words.add("REASON");
+      words.add(pause.reason());
+    }
+    words.add("STAMP");
+    words.add(Long.toString(pause.stamp()));
+    to.text(
+        answer ->
+            sink.accept(
+                new Event.FailoversPaused(
+                    order.link(),
+                    order.attempt(),
+                    pause.primaryId(),
+                    pause.stamp(),
+                    answer.error().isEmpty())),
+        "SENTINEL",
+        words.toArray(String[]::new));
   }
 
   /** Servers before version 5 know only the old names; the wrong pair is refused without harm. */
@@ -217,14 +262,35 @@ final class RequestWriter {
         MAX_LAG,
         lag);
     to.forget("CONFIG", "SET", MIN_REPLICAS, replicas);
+    if (guard.isSynchronous()) {
+      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas()));
+    }
   }
 
-  private static Event guard(Effect.Send order, Answer<List<Object>> answer) {
-    List<String> words = new ArrayList<>();
+  /** Two questions, since servers before version 7 take one pattern at a time. */
+  private void readGuard(Commands to, Effect.Send order) {
+    List<String> words = new ArrayList<>(); // There when the second question is answered.
+    to.list(answer -> add(words, answer), "CONFIG", "GET", SYNC_REPLICAS);
+    to.list(
+        answer -> {
+          add(words, answer);
+          sink.accept(guard(order, words));
+        },
+        "CONFIG",
+        "GET",
+        "min-*");
+  }
+
+  private static void add(List<String> words, Answer<List<Object>> answer) {
     answer.value().orElse(List.of()).forEach(part -> words.add(String.valueOf(part)));
+  }
+
+  private static Event guard(Effect.Send order, List<String> words) {
     Optional<Integer> replicas = setting(words, MIN_REPLICAS, OLD_MIN_REPLICAS);
     Optional<Integer> lag = setting(words, MAX_LAG, OLD_MAX_LAG);
-    Optional<Guard> guard = replicas.flatMap(n -> lag.map(seconds -> effective(n, seconds)));
+    int synced = setting(words, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
+    Optional<Guard> guard =
+        replicas.flatMap(n -> lag.map(seconds -> effective(n, seconds).withSyncReplicas(synced)));
     return new Event.GuardRead(order.link(), order.attempt(), guard);
   }
 

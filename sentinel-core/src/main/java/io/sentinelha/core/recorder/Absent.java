@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** A component that an older form of recordings does not have: nothing, whatever that is there. */
+/**
+ * A component that an older form of recordings does not have: nothing, whatever that is there. Of
+ * an enumeration it is the first value.
+ */
 record Absent(Class<?> type) implements Shape {
 
   private static final Map<Class<?>, Object> NOTHING =
@@ -31,7 +34,7 @@ record Absent(Class<?> type) implements Shape {
           Map.of());
 
   Absent {
-    if (!NOTHING.containsKey(type)) {
+    if (!type.isEnum() && !NOTHING.containsKey(type)) {
       throw new IllegalArgumentException("nobody has said what an absent " + type + " is");
     }
   }
@@ -43,7 +46,7 @@ record Absent(Class<?> type) implements Shape {
 
   @Override
   public Object read(Input in) {
-    return NOTHING.getOrDefault(type, "");
+    return type.isEnum() ? type.getEnumConstants()[0] : NOTHING.getOrDefault(type, "");
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Engine;
+import io.sentinelha.core.engine.machine.Engine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

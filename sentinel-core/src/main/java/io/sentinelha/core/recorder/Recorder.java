@@ -1,8 +1,8 @@
 package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.machine.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -2,9 +2,9 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.recorder.ReplayReport.Difference;
 import io.sentinelha.core.recorder.SegmentReader.Entry;
 import io.sentinelha.core.recorder.SegmentReader.Tail;

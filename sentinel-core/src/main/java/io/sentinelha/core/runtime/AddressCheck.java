@@ -2,6 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.IpLiteral;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,44 +34,49 @@ final class AddressCheck {
   private final BooleanSupplier isAnnounced;
   private final Set<String> told = ConcurrentHashMap.newKeySet();
 
+  /** What is told instead of the own address and port: an empty text or 0 for nothing. */
+  private record Announced(String host, int port) {}
+
+  private final AtomicReference<Announced> tried = new AtomicReference<>(new Announced("", 0));
+
   /**
    * @param isAnnounced whether an address is configured to be told instead
    */
-  AddressCheck(ServerSettings.Listen listen, BooleanSupplier isAnnounced) {
+  AddressCheck(ServerSettings settings, BooleanSupplier isAnnounced) {
     this.listening =
-        listen.bind().stream()
+        settings.listen().bind().stream()
             .map(address -> address.startsWith("-") ? address.substring(1) : address)
             .map(address -> IpLiteral.canonical(address).orElse(address))
             .toList();
-    this.port = listen.port();
+    this.port = settings.announcedPort();
     this.isAnnounced = isAnnounced;
   }
 
   /**
-   * Tries the address that is told instead of the own one, once, on a thread of its own. Only a
-   * refusal proves something: a network may not lead back from where it leads to.
+   * Tries the address that is told instead of the own one, once for each, on a thread of its own.
+   * Only a refusal proves something: a network may not lead back from where it leads to.
    */
   void tryAnnounced(DurableState.Identity identity) {
-    if (identity.announceIp().isEmpty() && identity.announcePort() == 0) {
+    Announced now = new Announced(identity.announceIp(), identity.announcePort());
+    if (now.equals(tried.getAndSet(now)) || (now.host().isEmpty() && now.port() == 0)) {
       return;
     }
-    Thread trial = new Thread(() -> connect(identity), "announced-address");
+    Thread trial = new Thread(() -> connect(now), "announced-address");
     trial.setDaemon(true);
     trial.start();
   }
 
-  private void connect(DurableState.Identity identity) {
-    String host = identity.announceIp().isEmpty() ? localHost() : identity.announceIp();
-    int at = identity.announcePort() == 0 ? port : identity.announcePort();
+  private void connect(Announced announced) {
+    String host = announced.host().isEmpty() ? localHost() : announced.host();
+    int at = announced.port() == 0 ? port : announced.port();
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, at), TRIAL_MILLIS);
     } catch (ConnectException e) {
       log.warn(
-          "Others are told that this supervisor is at {}:{}, and nobody listens there: they cannot"
+          "Others are told that this supervisor is at {}, and nobody listens there: they cannot"
               + " reach it. Correct 'sentinel announce-ip' and 'sentinel announce-port', or see"
               + " that connections to there are led here",
-          host,
-          at);
+          new Endpoint(host, at));
     } catch (IOException e) {
       log.debug("the announced address could not be tried: {}", e.toString());
     }
@@ -89,10 +96,9 @@ final class AddressCheck {
           isNameBound || listening.contains(host) || listening.stream().anyMatch(ALL::contains);
       if (!reachable && !isAnnounced.getAsBoolean() && told.add(host)) {
         log.warn(
-            "Others are told that this supervisor is at {}:{}, but it listens only at {}: they"
+            "Others are told that this supervisor is at {}, but it listens only at {}: they"
                 + " cannot reach it. Add {} to 'bind', or set 'sentinel announce-ip'",
-            host,
-            port,
+            new Endpoint(host, port),
             String.join(" ", listening),
             host);
       }

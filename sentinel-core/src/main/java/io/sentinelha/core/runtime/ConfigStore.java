@@ -27,6 +27,10 @@ final class ConfigStore implements StateStore {
     return file.history();
   }
 
+  OwnFile cluster() {
+    return file.cluster();
+  }
+
   SentinelConfig config() {
     return file.config();
   }
@@ -38,6 +42,11 @@ final class ConfigStore implements StateStore {
   /** Takes effect with the next save. */
   void setLogLevel(LogLevel level) {
     changed.put("loglevel", List.of(List.of(word(level))));
+  }
+
+  /** Takes effect with the next save. */
+  void setLine(String directive, String value) {
+    changed.put(directive, List.of(List.of(value)));
   }
 
   /**

@@ -1,11 +1,13 @@
 package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.Engine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -58,6 +60,7 @@ final class EngineLoop {
   private final Consumer<Throwable> onFatal;
   private final SupervisorObserver observer;
   private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final Thread thread;
 
   private volatile SupervisorView view;
@@ -108,6 +111,17 @@ final class EngineLoop {
       isAwaited = true;
       LockSupport.unpark(thread);
     }
+  }
+
+  /** Does something on the engine's thread, between two steps; from any thread. */
+  void execute(Runnable task) {
+    tasks.add(task);
+    post(new Event.Tick());
+  }
+
+  /** Lets the engine take a step at once. For tasks only. */
+  void feed(Event event) {
+    held.addAll(stepper.step(clock.millis(), event));
   }
 
   /** What comes all the time and mostly says that nothing happened. */
@@ -172,6 +186,9 @@ final class EngineLoop {
   private void take(List<Event> batch) {
     long now = clock.millis();
     long heldSince = System.nanoTime();
+    for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+      task.run();
+    }
     for (Event event : batch) {
       isSounding &= !(event instanceof Event.Heard);
       held.addAll(stepper.step(now, event));

@@ -11,6 +11,7 @@ import io.sentinelha.core.config.ServerSettings.Listen;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.net.LookAhead;
 import io.sentinelha.resp.net.NetServer;
+import io.sentinelha.resp.net.TlsFiles;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandObserver;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -161,6 +163,11 @@ final class Listener implements AutoCloseable {
   /** Prepares a connection to a node or a peer that is encrypted. */
   void encrypt(SslContextBuilder builder) {
     net.settings().tls().toClient(builder);
+  }
+
+  /** The directives about TLS, as far as connections to others are encrypted. */
+  Optional<TlsFiles> tls() {
+    return settings.tls().onLinks() ? Optional.of(net.settings().tls().files()) : Optional.empty();
   }
 
   long mostClients() {

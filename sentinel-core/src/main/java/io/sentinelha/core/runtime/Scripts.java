@@ -10,7 +10,9 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +43,9 @@ final class Scripts implements AutoCloseable {
   private final Counter counter;
   private final ScriptQueue queue = new ScriptQueue();
   private final ScheduledThreadPoolExecutor thread;
+
+  /** Why a program could not be started the last time, by its path; for that thread alone. */
+  private final Map<String, String> failures = new HashMap<>();
 
   /**
    * Scripts that nobody has ordered yet.
@@ -105,6 +110,7 @@ final class Scripts implements AutoCloseable {
             .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
     try {
       Process process = builder.start();
+      failures.remove(words.get(0));
       queue.started(job, process.pid(), clock.getAsLong());
       daemon(() -> read(process, job.order().words().get(0)), "script-output").start();
       var unusedEnd = process.onExit().thenRun(() -> later(() -> ended(job, process.exitValue())));
@@ -114,9 +120,22 @@ final class Scripts implements AutoCloseable {
               job.order().longestMillis(),
               TimeUnit.MILLISECONDS);
     } catch (IOException e) {
-      log.atWarn().setCause(e).log("cannot start {}", words.get(0));
+      tellOfFailure(words.get(0), e);
       queue.started(job, 0, clock.getAsLong());
       ended(job, ScriptQueue.NOT_STARTED);
+    }
+  }
+
+  /** Once, until it can be started again: what follows is in the event about each run. */
+  private void tellOfFailure(String path, IOException e) {
+    String reason =
+        String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
+    if (!reason.equals(failures.put(path, reason))) {
+      log.warn(
+          "cannot start {} in {}: {}; are both there, and the interpreter in its first line?",
+          path,
+          directory,
+          reason);
     }
   }
 

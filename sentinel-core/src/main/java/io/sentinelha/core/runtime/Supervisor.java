@@ -12,13 +12,14 @@ import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
+import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.state.StateSaver;
 import io.sentinelha.resp.net.EventLoops;
@@ -74,6 +75,7 @@ public final class Supervisor implements AutoCloseable {
   private static final int SERVER_THREADS = 1;
   private static final int LINK_THREADS = 1;
   private static final int ID_BYTES = 20;
+  private static final long TICK_MILLIS = 100;
 
   private final Optional<Recorder> recorder;
   private final ConfigStore store;
@@ -85,6 +87,8 @@ public final class Supervisor implements AutoCloseable {
   private final FailoverHistory history;
   private final AddressCheck addresses;
   private final LettuceLinks links;
+  private final Optional<Membership> membership;
+  private final Optional<ClusterOrders> agreement;
   private final IoEventLoopGroup group;
   private final Listener listener;
   private final Map<Long, Consumer<Reply>> questions = new ConcurrentHashMap<>();
@@ -94,7 +98,8 @@ public final class Supervisor implements AutoCloseable {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private Supervisor(
-      ConfigFile file, SupervisorObserver observer, Owner owner, Optional<Recorder> recorder) {
+      ConfigFile file, SupervisorObserver observer, Owner owner, Optional<Recorder> recorder)
+      throws IOException {
     this.recorder = recorder;
     SentinelConfig config = file.config();
     ServerSettings settings = config.server();
@@ -116,8 +121,7 @@ public final class Supervisor implements AutoCloseable {
     if (settings.users().file().isEmpty()) { // Else ACL SAVE keeps them, and nothing else.
       listener.server().acl().keptBy(this::keep);
     }
-    this.addresses =
-        new AddressCheck(settings.listen(), () -> !view().identity().announceIp().isEmpty());
+    this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
     this.links =
         new LettuceLinks(
             new LettuceLinks.Settings(
@@ -140,6 +144,13 @@ public final class Supervisor implements AutoCloseable {
             .orElse(engine::step);
     this.loop =
         new EngineLoop(engine, stepper, clock, this::perform, links::sound, this::broken, observer);
+    this.membership =
+        settings.cluster().isEmpty()
+            ? Optional.empty()
+            : Optional.of(
+                new ClusterHost(settings, engine, loop, links::lookUp, this::announce)
+                    .membership(store, listener.tls(), clock::millis));
+    this.agreement = membership.map(m -> new ClusterOrders(m, engine::view, this::post));
   }
 
   /**
@@ -206,15 +217,46 @@ public final class Supervisor implements AutoCloseable {
     loop.post(event);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with its group.
   private void open() throws IOException {
     links.warmUp(); // Who can be reached is ready.
     listener.open();
+    restorePauses();
+    if (membership.isPresent()) {
+      membership.get().open();
+      group
+          .next()
+          .scheduleAtFixedRate(
+              membership.get()::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
     saver.start();
     history.start();
     loop.post(new Event.Started());
     loop.start();
     log.info("Sentinel ID is {}", config().state().myId());
     addresses.tryAnnounced(config().state().identity());
+  }
+
+  /**
+   * What is left of them by the clock on the wall; the engine sees to it that it is not too much.
+   */
+  private void restorePauses() {
+    long wall = System.currentTimeMillis();
+    for (DurableState.Primary primary : config().state().primaries()) {
+      primary
+          .pause()
+          .filter(pause -> pause.until() > wall)
+          .ifPresent(
+              pause ->
+                  loop.post(
+                      new Event.PauseFailovers(
+                          0,
+                          primary.name(),
+                          pause.until() - wall,
+                          wall,
+                          pause.stamp(),
+                          pause.reason())));
+    }
   }
 
   private SentinelCommands commands(ServerSettings settings) {
@@ -224,7 +266,8 @@ public final class Supervisor implements AutoCloseable {
         new EngineOrders(),
         new ProcessHost(settings),
         new RememberedFailovers(history),
-        aside);
+        aside,
+        this::membership);
   }
 
   /** Saves users with everything else. */
@@ -256,6 +299,11 @@ public final class Supervisor implements AutoCloseable {
     return loop.view();
   }
 
+  /** This supervisor's part in its cluster; empty when it has no list of members. */
+  private Optional<Membership> membership() {
+    return membership;
+  }
+
   /** The clock of the view's moments, in milliseconds. */
   public long now() {
     return clock.millis();
@@ -277,6 +325,7 @@ public final class Supervisor implements AutoCloseable {
       links.close(close);
     } else if (effect instanceof Effect.Save save) {
       saver.save(save);
+      addresses.tryAnnounced(save.state().identity()); // It may have been changed by a command.
     } else if (effect instanceof Effect.Announce announce) {
       announce(announce.notice());
     } else if (effect instanceof Effect.Answer answer) {
@@ -323,6 +372,7 @@ public final class Supervisor implements AutoCloseable {
       return;
     }
     listener.close();
+    membership.ifPresent(Membership::close);
     aside.close();
     scripts.close();
     try {
@@ -340,6 +390,20 @@ public final class Supervisor implements AutoCloseable {
   private final class EngineOrders implements Orders {
     @Override
     public void place(LongFunction<Event> order, Consumer<Reply> then) {
+      if (agreement.isPresent() && ClusterOrders.isForAll(order.apply(0))) {
+        // On the engine's thread, where it is known what is watched at this moment.
+        loop.execute(
+            () -> {
+              if (!agreement.get().take(order.apply(0), then)) {
+                toEngine(order, then);
+              }
+            });
+      } else {
+        toEngine(order, then);
+      }
+    }
+
+    private void toEngine(LongFunction<Event> order, Consumer<Reply> then) {
       long id = lastRequest.incrementAndGet();
       questions.put(id, then);
       loop.post(order.apply(id));
@@ -404,6 +468,11 @@ public final class Supervisor implements AutoCloseable {
     }
 
     @Override
+    public void setLine(String directive, String value) {
+      store.setLine(directive, value);
+    }
+
+    @Override
     public boolean keepsScripts() {
       return config().denyScriptsReconfig();
     }
@@ -415,7 +484,7 @@ public final class Supervisor implements AutoCloseable {
 
     @Override
     public void lookUp(String name, Consumer<Boolean> then) {
-      links.lookUp(name, then);
+      links.lookUp(name, address -> then.accept(address.isPresent()));
     }
 
     @Override

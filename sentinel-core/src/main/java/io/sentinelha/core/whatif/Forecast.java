@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param downAfterMillis silence after which it would be found down
  * @param refusedDownAfterMillis refused connections after which it would be found down; 0 for never
  * @param tiltMillis for how long this supervisor would first distrust its clock and do nothing
+ * @param awaitedMillis for how long the primary would be waited for, because no replica has been up
+ *     to date with it since that was started; 0 for not at all
  * @param peers every other supervisor, in the order in which they became known
  * @param replicas what the choice made of each, in the order in which they became known
  */
@@ -32,6 +34,7 @@ public record Forecast(
     long downAfterMillis,
     long refusedDownAfterMillis,
     long tiltMillis,
+    long awaitedMillis,
     List<Witness> peers,
     List<Candidate> replicas) {
 
@@ -48,6 +51,7 @@ public record Forecast(
     UNSAVED("unsaved"),
     NO_GOOD_REPLICA("no-good-replica"),
     NOT_IN_TIME("not-in-time"),
+    PAUSED("paused"),
     UNDER_WAY("under-way");
 
     private final String word;
@@ -113,6 +117,7 @@ public record Forecast(
       case NO_GOOD_REPLICA ->
           no + (replicas.isEmpty() ? "no replica is known" : "no replica is fit");
       case NOT_IN_TIME -> no + "it would not be done within the failover timeout";
+      case PAUSED -> no + "failovers are paused (SENTINEL MASTER shows why and how long)";
       case UNDER_WAY -> "is being failed over now";
     };
   }

@@ -99,7 +99,8 @@ final class NodeActor implements Actor {
         node.isInCluster(),
         node.keys(),
         false,
-        false);
+        false,
+        0);
   }
 
   @Override
@@ -142,6 +143,16 @@ final class NodeActor implements Actor {
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
+    if (request instanceof Request.FenceReplica fence) {
+      long offset = last.map(this::offset).flatMap(NodeActor::known).orElse(0L);
+      return Optional.of(
+          new Event.FenceAnswered(
+              send.link(),
+              send.attempt(),
+              fence.up() ? Event.FenceOutcome.FENCED : Event.FenceOutcome.FOLLOWS,
+              fence.epoch(),
+              offset));
+    }
     if (request instanceof Request.KillScript) {
       return Optional.of(new Event.KillScriptAnswered(send.link(), send.attempt()));
     }
@@ -169,7 +180,12 @@ final class NodeActor implements Actor {
         info.isInCluster(),
         info.keys(),
         false,
-        false);
+        false,
+        info.fencedIn());
+  }
+
+  private static Optional<Long> known(OptionalLong offset) {
+    return offset.isPresent() ? Optional.of(offset.getAsLong()) : Optional.empty();
   }
 
   private OptionalLong offset(NodeInfo info) {

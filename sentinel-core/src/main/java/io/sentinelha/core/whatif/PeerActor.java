@@ -39,6 +39,11 @@ record PeerActor(boolean isAlive, boolean abstains) implements Actor {
       return Optional.of(
           new Event.HelloAnswered(send.link(), send.attempt(), hello.primaryId(), true));
     }
+    if (send.request() instanceof Request.PauseFailovers pause) {
+      return Optional.of(
+          new Event.FailoversPaused(
+              send.link(), send.attempt(), pause.primaryId(), pause.stamp(), true));
+    }
     if (send.request() instanceof Request.IsDown question) {
       return Optional.of(
           new Event.IsDownAnswered(

@@ -5,13 +5,14 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.engine.Tuning.Period;
+import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -39,6 +40,7 @@ final class Rehearsal {
   /** How far a rehearsal came. */
   enum Stage {
     FOUND_DOWN,
+    HELD_BACK,
     STOOD,
     ELECTED,
     NO_GOOD_REPLICA,
@@ -50,12 +52,14 @@ final class Rehearsal {
    *
    * @param candidacy the epoch in which the copy stood for election; empty when it did not
    * @param verdicts what the choice made of the replicas, or would have, by address
+   * @param awaitedMillis for how long the copy waited for the dead one before it stood
    */
   record End(
       Stage stage,
       Optional<Epoch> candidacy,
       PrimaryView primary,
-      Map<Endpoint, Verdict> verdicts) {}
+      Map<Endpoint, Verdict> verdicts,
+      long awaitedMillis) {}
 
   private record Planned(long moment, long sequence, Event event) {}
 
@@ -95,6 +99,12 @@ final class Rehearsal {
   private Stage stage = Stage.FOUND_DOWN;
   private Map<Endpoint, Verdict> verdicts = Map.of();
   private boolean ended;
+  private final boolean isPaused;
+
+  /** When it is clear that nobody is elected. */
+  private long undecided;
+
+  private long awaitedMillis;
 
   Rehearsal(SupervisorView view, PrimaryView primary, long liveNow) {
     this.name = primary.name();
@@ -117,6 +127,14 @@ final class Rehearsal {
         .forEach(
             peer -> peers.put(peer.address(), PeerActor.asSeen(peer, primary.settings(), liveNow)));
     perform(engine.step(START, new Event.Retune(0, periods(view))));
+    Optional<Restraint> restraint = primary.restraint().filter(r -> r.until() > liveNow);
+    this.isPaused = restraint.isPresent();
+    restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));
+  }
+
+  private Event pause(Restraint restraint, long liveNow) {
+    long left = restraint.until() - liveNow;
+    return new Event.PauseFailovers(0, name, left, 0, 1, restraint.reason());
   }
 
   private static DurableState state(SupervisorView view, PrimaryView primary) {
@@ -152,7 +170,7 @@ final class Rehearsal {
     now = Math.max(START, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
     connected = true;
     List.copyOf(heldBack).forEach(this::connect);
-    long undecided = downAfter + DECIDED_WITHIN_MILLIS;
+    undecided = downAfter + DECIDED_WITHIN_MILLIS;
     for (int steps = 0; steps < MOST_STEPS && !ended; steps++) {
       Planned next = queue.peek();
       long moment = next == null ? engine.nextWake() : Math.min(next.moment, engine.nextWake());
@@ -166,7 +184,7 @@ final class Rehearsal {
     if (verdicts.isEmpty()) {
       verdicts = judge();
     }
-    return new End(stage, candidacy(), after, verdicts);
+    return new End(stage, candidacy(), after, verdicts, awaitedMillis);
   }
 
   private PrimaryView after() {
@@ -175,7 +193,9 @@ final class Rehearsal {
 
   /** The epoch of the candidacy, if it came to one: the copy began above all that was voted in. */
   private Optional<Epoch> candidacy() {
-    return stage == Stage.FOUND_DOWN ? Optional.empty() : Optional.of(engine.view().currentEpoch());
+    return stage.compareTo(Stage.STOOD) < 0
+        ? Optional.empty()
+        : Optional.of(engine.view().currentEpoch());
   }
 
   /** Lets the engine have everything that is due at one moment. */
@@ -259,6 +279,10 @@ final class Rehearsal {
   /** What the engine says tells how far it came. */
   private void note(String event) {
     switch (event) {
+      case "+failover-held-back" -> {
+        stage = Stage.HELD_BACK;
+        waitForTheDead();
+      }
       case "+try-failover" -> stage = Stage.STOOD;
       case "+elected-leader" -> stage = Stage.ELECTED;
       case "-failover-abort-not-elected", "-failover-abort-slave-timeout" -> ended = true;
@@ -272,6 +296,15 @@ final class Rehearsal {
         ended = true;
       }
       default -> {}
+    }
+  }
+
+  /** Without a pause, the copy is held back only until it gives the dead one up. */
+  private void waitForTheDead() {
+    Optional<Restraint> restraint = after().restraint();
+    if (!isPaused && restraint.isPresent()) {
+      awaitedMillis = restraint.get().until() - now;
+      undecided = restraint.get().until() + DECIDED_WITHIN_MILLIS;
     }
   }
 

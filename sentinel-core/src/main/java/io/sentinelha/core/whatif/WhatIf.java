@@ -2,11 +2,11 @@ package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Account.Verdict;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.engine.Tuning;
 import io.sentinelha.core.whatif.Forecast.Candidate;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.Forecast.Witness;
@@ -58,6 +58,7 @@ public final class WhatIf {
         primary.settings().downAfterMillis(),
         primary.settings().refusedDownAfterMillis(),
         0,
+        0,
         peers,
         List.of());
   }
@@ -87,6 +88,7 @@ public final class WhatIf {
         primary.settings().downAfterMillis(),
         primary.settings().refusedDownAfterMillis(),
         tiltMillis(view, now),
+        end.awaitedMillis(),
         peers,
         inOrderOf(primary, end.verdicts()));
   }
@@ -97,6 +99,7 @@ public final class WhatIf {
       case PROMOTED -> Outcome.PROMOTION;
       case NO_GOOD_REPLICA -> Outcome.NO_GOOD_REPLICA;
       case ELECTED -> Outcome.NOT_IN_TIME;
+      case HELD_BACK -> Outcome.PAUSED;
       case FOUND_DOWN, STOOD -> {
         if (agreeing < primary.settings().quorum()) {
           yield Outcome.NO_AGREEMENT;
@@ -141,7 +144,7 @@ public final class WhatIf {
   }
 
   private static long tiltMillis(SupervisorView view, long now) {
-    long period = view.periods().getOrDefault(Tuning.Period.TILT_PERIOD.wireName(), 0L);
+    long period = view.periods().getOrDefault(Period.TILT_PERIOD.wireName(), 0L);
     return view.tiltSince() < 0 ? 0 : Math.max(0, view.tiltSince() + period - now);
   }
 

@@ -48,6 +48,7 @@ class DirectivesTest {
     StringBuilder lines = new StringBuilder(Home.ORDERS);
     for (Directive directive : Directives.all()) {
       boolean said = !directive.standard().isEmpty() && !directive.name().equals("dir");
+      said &= !directive.isAboutCluster(); // See ClusterLinesTest.
       if (said && directive.effect() != Effect.NONE) {
         String subject = directive.scope() == Scope.PRIMARY ? "orders " : "";
         String start = directive.scope() == Scope.SERVER ? "" : "sentinel ";
@@ -106,6 +107,7 @@ class DirectivesTest {
             "requirepass",
             "user",
             "tls-key-file-pass",
-            "tls-client-key-file-pass");
+            "tls-client-key-file-pass",
+            "cluster.secret");
   }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 
 /** A folder with configuration files, and the usual questions to ask about them. */
 final class Home {
@@ -20,6 +21,7 @@ final class Home {
   static final String MAIN = "sentinel.conf";
 
   private final Path folder;
+  private Map<String, String> environment = Map.of();
 
   Home(Path folder) {
     this.folder = folder;
@@ -41,6 +43,12 @@ final class Home {
     }
   }
 
+  /** Gives the process variables of its environment. */
+  Home withEnvironment(Map<String, String> variables) {
+    environment = variables;
+    return this;
+  }
+
   String text(String name) {
     try {
       return new String(Files.readAllBytes(path(name)), StandardCharsets.ISO_8859_1);
@@ -54,7 +62,10 @@ final class Home {
   }
 
   ConfigSource source(String... arguments) {
-    return ConfigSource.of(MAIN).withWorkingDirectory(folder).withArguments(List.of(arguments));
+    return ConfigSource.of(MAIN)
+        .withWorkingDirectory(folder)
+        .withArguments(List.of(arguments))
+        .withEnvironment(environment);
   }
 
   SentinelConfig read(String... arguments) throws ConfigException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,22 @@ class SideFileTest {
 
   private List<String> warnings() throws ConfigException {
     return home.read().warnings().stream().map(Problem::toString).toList();
+  }
+
+  @Test
+  void aPauseIsKeptUntilItIsOver() throws ConfigException {
+    home.with(MAIN, ORDERS);
+    for (String reason : List.of("new racks, 'two' of them", "")) {
+      Optional<DurableState.Pause> pause =
+          Optional.of(new DurableState.Pause(1_800_000_000_000L, 1_800_000_300_000L, reason));
+
+      saved(state -> States.pause(state, "orders", pause));
+      assertThat(home.text(MAIN)).doesNotContain("pause");
+      assertThat(home.path(SIDE)).exists();
+
+      saved(state -> States.pause(state, "orders", Optional.empty()));
+      assertThat(home.path(SIDE)).doesNotExist();
+    }
   }
 
   @Test

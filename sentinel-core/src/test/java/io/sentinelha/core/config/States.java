@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Changes to states, as a running supervisor makes them. */
@@ -70,6 +71,22 @@ final class States {
               replicas,
               peers);
         });
+  }
+
+  static DurableState pause(DurableState state, String name, Optional<DurableState.Pause> pause) {
+    return change(
+        state,
+        name,
+        p ->
+            new Primary(
+                p.name(),
+                p.address(),
+                p.configEpoch(),
+                p.leaderEpoch(),
+                p.settings(),
+                p.replicas(),
+                p.peers(),
+                pause));
   }
 
   static DurableState remove(DurableState state, String name) {

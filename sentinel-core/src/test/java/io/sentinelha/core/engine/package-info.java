@@ -1,4 +1,4 @@
-/** The engine's rules, one by one, with values and without a world around them. */
+/** The values that go into the engine and come out of it. */
 @NullMarked
 package io.sentinelha.core.engine;
 

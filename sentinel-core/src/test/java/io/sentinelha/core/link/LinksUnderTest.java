@@ -79,9 +79,10 @@ final class LinksUnderTest implements AutoCloseable {
     }
   }
 
-  /** Everything that was logged, with its keys. */
+  /** Everything that the product logged, with its keys. */
   List<String> log() {
     return List.copyOf(logged.list).stream()
+        .filter(e -> !e.getLoggerName().startsWith("io.netty."))
         .map(e -> e.getFormattedMessage() + " " + e.getKeyValuePairs())
         .toList();
   }

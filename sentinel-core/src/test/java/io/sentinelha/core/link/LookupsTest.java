@@ -31,6 +31,12 @@ final class LookupsTest {
   }
 
   @Test
+  void anAddressHasOneSpelling() throws Exception {
+    assertThat(Lookups.bySystem("0:0:0:0:0:0:0:1")).containsExactly("::1");
+    assertThat(Lookups.bySystem("fe80::1%1")).containsExactly("fe80::1");
+  }
+
+  @Test
   void theMachineKnowsItself() throws Exception {
     try (Lookups lookups = new Lookups(Lookups::bySystem, Map.of(), (n, a) -> news.add(a))) {
       assertThat(find(lookups, "localhost")).contains("127.0.0.1");

@@ -1,6 +1,6 @@
 package io.sentinelha.core.recorder;
 
-import io.sentinelha.core.engine.Engine;
+import io.sentinelha.core.engine.machine.Engine;
 import java.util.random.RandomGenerator;
 
 /** Copies of engines, made by saving and loading. */

@@ -83,7 +83,11 @@ final class FailoverHistoryTest {
                 Account.Loss.Source.LAST_REPORT,
                 900,
                 OptionalLong.of(7),
-                OptionalLong.of(3))));
+                OptionalLong.of(3),
+                false,
+                700,
+                950)),
+        "");
   }
 
   private static Account account(String primary, long epoch) {
@@ -227,6 +231,26 @@ final class FailoverHistoryTest {
       }
       assertThat(Files.readString(folder.resolve("s.conf.history.json.damaged")))
           .isEqualTo(damaged);
+    }
+  }
+
+  @Test
+  void whatTheFirstReleaseWroteIsReadAndItsZeroMeansUnknown() throws Exception {
+    String account =
+        "{\"id\":\"orders:%d\",\"primary\":\"orders\",\"outcome\":\"switched\",\"timeline\":[],"
+            + "\"loss\":{\"atLeastBytes\":%d,\"knownFrom\":\"last-report\"}}";
+    Files.writeString(
+        file(),
+        "{\"version\":1,\"accounts\":[\n"
+            + String.format(account, 1, 0)
+            + ",\n"
+            + String.format(account, 2, 70)
+            + "\n]}\n");
+
+    try (FailoverHistory history = open()) {
+      assertThat(history.list("orders", 9))
+          .extracting(f -> f.get("loss") + " " + f.get("lost-bytes-at-least"))
+          .containsExactly("at-least 70", "unknown ");
     }
   }
 

@@ -2,6 +2,9 @@ package io.sentinelha.core.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Notice;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Scripts are real processes: what they are given and how they end is seen from outside. */
 final class ScriptsTest {
@@ -64,6 +68,34 @@ final class ScriptsTest {
     run(60_000, "script");
     assertThat(next(said)).isEqualTo("-script-error script 0 3");
     assertThat(folder.resolve("out")).hasContent(folder.toRealPath().toString());
+  }
+
+  @Test
+  void aMissingInterpreterIsOneLineInTheLog() throws Exception {
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    Logger log = (Logger) LoggerFactory.getLogger("script");
+    log.addAppender(logged);
+    try {
+      Path file = Path.of(script(""));
+      Files.writeString(file, "#!/no/such/shell\n");
+      for (int i = 0; i < 2; i++) {
+        run(60_000, file.toString());
+        assertThat(next(said)).isEqualTo("-script-error " + file + " 0 2");
+      }
+      assertThat(logged.list)
+          .singleElement()
+          .satisfies(
+              line -> {
+                assertThat(line.getThrowableProxy()).isNull();
+                assertThat(line.getFormattedMessage())
+                    .startsWith("cannot start " + file)
+                    .contains("No such file or directory")
+                    .doesNotContain("\n");
+              });
+    } finally {
+      log.detachAppender(logged);
+    }
   }
 
   @Test

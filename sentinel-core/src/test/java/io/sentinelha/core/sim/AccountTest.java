@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Account.Loss;
+import io.sentinelha.core.engine.Account.Loss.Certainty;
 import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Account.Phase;
 import io.sentinelha.core.engine.Account.Standing;
@@ -17,6 +18,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,9 +193,64 @@ final class AccountTest {
     assertThat(loss.knownFrom()).isEqualTo(Loss.Source.REPORT_AFTERWARDS);
     assertThat(loss.formerOffset().orElseThrow())
         .isGreaterThan(before.loss().orElseThrow().formerOffset().orElseThrow());
+    assertThat(loss.certainty()).isEqualTo(Certainty.EXACT);
     assertThat(after.timeline())
         .extracting(Account.Moment::what)
         .containsOnlyOnce(What.FORMER_IS_BACK);
+  }
+
+  private static List<Certainty> certainties(World world) {
+    return world.supervisors().stream().map(s -> last(s).loss().orElseThrow().certainty()).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void whatADeadPrimaryTookLastIsUnknownAndNeverNothing(long seed) {
+    World world = acquainted(seed);
+    world.data(1).kill();
+    awaitMove(world);
+
+    assertThat(certainties(world)).doesNotContain(Certainty.EXACT);
+    assertThat(last(world.supervisor(1)).loss().orElseThrow().bytes())
+        .isNotEqualTo(OptionalLong.of(0));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void afterAPlannedFailoverAllKnowThatNothingIsLost(long seed) {
+    World world = acquainted(seed);
+    world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+    awaitMove(world);
+    world.until("compared", () -> isCompared(world), 10_000);
+
+    assertThat(last(world.supervisor(1)).loss().orElseThrow().bytes()).hasValue(0);
+  }
+
+  private static boolean isCompared(World world) {
+    return certainties(world).stream().allMatch(c -> c == Certainty.EXACT);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFormerPrimaryThatIsToldToFollowSaysHowFarItCame(long seed) {
+    World world =
+        World.of(seed, 3, 2, SETTINGS.withFailsOverAtOnce(true)); // It takes writes to the end.
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000 + seed);
+    world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+    world.until("promoted", () -> world.data(2).isPrimary() || world.data(3).isPrimary(), 10_000);
+    int unheard = 5;
+    for (int i = 0; i < unheard; i++) {
+      world.data(1).append(world.newWrite());
+    }
+    awaitMove(world);
+    world.until("follows", () -> !world.data(1).isPrimary(), 10_000);
+    world.run(1_000);
+
+    Loss loss = leaders(world).loss().orElseThrow();
+    assertThat(loss.certainty()).isEqualTo(Certainty.EXACT);
+    assertThat(loss.bytes()).hasValue(unheard);
+    assertThat(loss.window()).isPresent();
   }
 
   @Test

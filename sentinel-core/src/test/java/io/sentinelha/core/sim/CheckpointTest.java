@@ -2,9 +2,9 @@ package io.sentinelha.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.recorder.Copies;
 import java.util.ArrayList;
 import java.util.List;

@@ -119,7 +119,12 @@ public final class Client extends Host {
           if (served && writes) {
             world.journal.mix(world.scheduler.now() + 7_919L * write + target.index);
           }
-          reply(target, thisSession, () -> answered(write, served));
+          Runnable answer = () -> reply(target, thisSession, () -> answered(write, served));
+          if (served && writes) {
+            target.whenConfirmed(answer);
+          } else {
+            answer.run();
+          }
         });
   }
 

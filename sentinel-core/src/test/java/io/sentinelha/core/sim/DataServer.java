@@ -3,7 +3,9 @@ package io.sentinelha.core.sim;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Event.PingReply;
+import io.sentinelha.core.engine.Farewell;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Request;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** A model of a Redis server, as far as supervisors and clients can tell it from a real one. */
 public final class DataServer extends Host {
@@ -27,6 +30,7 @@ public final class DataServer extends Host {
   final List<Client> clients = new ArrayList<>();
   private String runId;
   private boolean wasRestarted;
+  private boolean lacksData;
   private Optional<Endpoint> follows;
   private Dataset data;
   private Dataset file;
@@ -37,11 +41,20 @@ public final class DataServer extends Host {
   private long pausedUntil = -1;
   private long loadingUntil = -1;
 
+  /** The highest epoch in which it was told to follow nobody, and whether that still holds. */
+  private long fencedIn;
+
+  private boolean isFenced;
+
   /** Changes of role that it was ordered to make. */
   int orders;
 
   private int crons;
   public boolean refusesTransactions;
+
+  /** It cannot save, so it refuses writes and pings, and takes everything else. */
+  public boolean cannotSave;
+
   public int promotions;
 
   DataServer(World world, String group, String name, Endpoint address, Optional<Endpoint> follows) {
@@ -114,6 +127,11 @@ public final class DataServer extends Host {
     return wasRestarted;
   }
 
+  /** Whether this is a primary that came back without data which its replicas may still have. */
+  public boolean lacksData() {
+    return lacksData;
+  }
+
   @Override
   public void restart() {
     restart(Start.DATA);
@@ -125,6 +143,7 @@ public final class DataServer extends Host {
     world.journal.note(this, "has " + with);
     runId = world.newId();
     wasRestarted = true;
+    lacksData = with != Start.DATA && isPrimary();
     Dataset before = data;
     switch (with) {
       case DATA -> {}
@@ -208,6 +227,19 @@ public final class DataServer extends Host {
     return Outcome.TAKEN;
   }
 
+  /** Calls back when as many replicas as it is set to wait for have all that it has now. */
+  void whenConfirmed(Runnable then) {
+    if (guard.isSynchronous()) {
+      replication.whenConfirmed(guard.syncReplicas(), then);
+    } else {
+      then.run();
+    }
+  }
+
+  boolean isSynchronous() {
+    return guard.isSynchronous();
+  }
+
   void append(int entry) {
     data.append(entry);
     replication.spread();
@@ -222,6 +254,7 @@ public final class DataServer extends Host {
     long attempt = from.attempt();
     if (request instanceof Request.Ping) {
       PingReply reply = replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
+      reply = cannotSave ? PingReply.OTHER : reply;
       from.back(new Event.PingAnswered(from.link(), attempt, reply));
     } else if (request instanceof Request.Info) {
       from.back(new Event.InfoAnswered(from.link(), attempt, Optional.of(info())));
@@ -237,16 +270,58 @@ public final class DataServer extends Host {
       from.back(new Event.GuardAnswered(from.link(), attempt, Optional.empty()));
     } else if (request instanceof Request.PauseWrites pause) {
       pausedUntil = world.scheduler.now() + pause.millis();
+      if (pause.cuts()) {
+        killClients();
+      }
       from.back(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
+    } else if (request instanceof Request.FenceReplica fence) {
+      FenceOutcome outcome = fence(fence);
+      from.back(new Event.FenceAnswered(from.link(), attempt, outcome, fencedIn, data.offset()));
     } else {
       throw new AssertionError("a data node is never asked " + request);
     }
   }
 
+  /** Asks a supervisor to have another server take over, as the bundled one does when it ends. */
+  void askToLeave(Farewell farewell) {
+    publish(client -> new Event.PrimaryLeaves(client.link(), client.attempt(), farewell));
+  }
+
+  private FenceOutcome fence(Request.FenceReplica request) {
+    if (isPrimary() || isLoading()) {
+      return FenceOutcome.REFUSED;
+    }
+    boolean isOver =
+        request.up()
+            ? request.epoch() < fencedIn || (request.epoch() == fencedIn && !isFenced)
+            : isFenced && request.epoch() < fencedIn;
+    if (isOver) {
+      return FenceOutcome.STALE;
+    }
+    if (request.up()) {
+      fencedIn = request.epoch();
+      isFenced = true;
+      replication.stopFollowing();
+      return FenceOutcome.FENCED;
+    }
+    isFenced = false;
+    replication.connect();
+    return FenceOutcome.FOLLOWS;
+  }
+
+  /** Whether it was told to follow nobody. */
+  boolean isFenced() {
+    return isFenced;
+  }
+
   private void publish(String payload) {
+    publish(client -> new Event.HelloHeard(client.link(), client.attempt(), payload));
+  }
+
+  private void publish(Function<Connection, Event> message) {
     for (Connection client : new ArrayList<>(callers)) {
       if (client.kind() == ChannelKind.PUBSUB) {
-        Event heard = new Event.HelloHeard(client.link(), client.attempt(), payload);
+        Event heard = message.apply(client);
         client.back(heard);
         if (world.network.isDuplicated()) {
           world.scheduler.in(world.network.duplicateDelay(), () -> client.back(heard));
@@ -307,10 +382,16 @@ public final class DataServer extends Host {
     if (promoted) {
       promotedAt = world.scheduler.now(); // A primary obeys this by remaining one.
     }
+    boolean wasFenced = isFenced;
+    isFenced = false;
     if (whom.equals(follows)) {
+      if (wasFenced) {
+        replication.connect();
+      }
       return;
     }
     follows = whom;
+    lacksData = false;
     if (promoted) {
       world.journal.note(this, "becomes a primary");
       data.fork(world.newId());
@@ -356,6 +437,7 @@ public final class DataServer extends Host {
         false,
         OptionalLong.of(data.writes()),
         false,
-        false);
+        false,
+        isFenced ? fencedIn : 0);
   }
 }

@@ -65,6 +65,16 @@ final class FailoverTest {
     assertThat(world.scheduler.now() - killed).isLessThan(1_400);
   }
 
+  /** Its answers to hellos say nothing for it. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aPrimaryThatCannotSaveIsReplaced(long seed) {
+    World world = acquainted(seed);
+
+    world.data(1).cannotSave = true;
+    world.until("a new primary", () -> hasMoved(world), 6_000);
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void aHangingPrimaryIsReplacedWhenItsSilenceIsDue(long seed) {
@@ -208,7 +218,7 @@ final class FailoverTest {
     assertThat(attempts).isBetween(1L, 12L); // Each at most once in two failover timeouts.
     world.data(2).restart();
     world.data(3).restart();
-    world.until("a new primary", () -> hasMoved(world), 8_000);
+    world.until("a new primary", () -> hasMoved(world), 18_000); // The former one is waited for.
   }
 
   @ParameterizedTest

@@ -90,6 +90,18 @@ final class HandoverTest {
   }
 
   @Test
+  void withoutAPauseItBeginsAtOnce() {
+    World world = busy(1);
+    List<String> option = List.of("failover-pauses-writes", "no");
+    world.supervisor(1).ask(id -> new Event.Set(id, PRIMARY, option), replies::add);
+    world.run(100);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
+    assertThat(world.supervisor(1).isFailingOver(PRIMARY)).isTrue();
+    world.until("a new primary", () -> hasMoved(world), 2_000);
+    assertThat(replies).containsExactly(Reply.OK, Reply.OK);
+  }
+
+  @Test
   void aPrimaryThatDiesMeanwhileIsFailedOverAsEver() {
     World world = busy(2);
     order(world);

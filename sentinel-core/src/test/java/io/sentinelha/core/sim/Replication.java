@@ -27,6 +27,7 @@ final class Replication {
   private static final class Follower {
     final int link;
     long ackAt;
+    long confirmed = -1;
 
     Follower(int link, long ackAt) {
       this.link = link;
@@ -45,6 +46,10 @@ final class Replication {
 
   // As a primary.
   private final Map<DataServer, Follower> followers = new LinkedHashMap<>();
+  private final List<Waiting> waiting = new ArrayList<>();
+
+  /** A reply that leaves when so many replicas have come so far. */
+  private record Waiting(int replicas, long offset, Runnable then) {}
 
   Replication(DataServer me) {
     this.me = me;
@@ -88,6 +93,7 @@ final class Replication {
     state = State.DOWN;
     everUp = false;
     followers.clear();
+    waiting.clear();
   }
 
   void endFollowing() {
@@ -111,7 +117,46 @@ final class Replication {
     link++;
   }
 
+  void whenConfirmed(int replicas, Runnable then) {
+    waiting.add(new Waiting(replicas, me.data().offset(), then));
+  }
+
+  private void confirmed(DataServer replica, int number, long offset) {
+    Follower follower = followers.get(replica);
+    if (follower == null || follower.link != number || !me.isPrimary()) {
+      return;
+    }
+    follower.confirmed = Math.max(follower.confirmed, offset);
+    List<Waiting> done = waiting.stream().filter(this::isDone).toList();
+    waiting.removeAll(done);
+    done.forEach(reply -> reply.then.run());
+  }
+
+  private boolean isDone(Waiting reply) {
+    return followers.values().stream().filter(f -> f.confirmed >= reply.offset).count()
+        >= reply.replicas;
+  }
+
+  /** Tells the primary how far it has come, where replies wait for that. */
+  private void confirmTo(DataServer source) {
+    if (source.isSynchronous() && !world().network.isCut(me, source)) {
+      int number = link;
+      long offset = me.data().offset();
+      world()
+          .scheduler
+          .in(
+              world().network.latency(),
+              () -> source.receive(() -> source.replication().confirmed(me, number, offset)));
+    }
+  }
+
+  /** Whoever it followed is not followed any more, but may be again. */
+  void stopFollowing() {
+    down();
+  }
+
   private void dropFollowers() {
+    waiting.clear();
     for (Map.Entry<DataServer, Follower> entry : new ArrayList<>(followers.entrySet())) {
       DataServer replica = entry.getKey();
       int number = entry.getValue().link;
@@ -157,7 +202,7 @@ final class Replication {
 
   /** Connects to the primary if it can be reached. */
   void connect() {
-    if (!me.isRunning() || me.isPrimary() || state != State.DOWN) {
+    if (!me.isRunning() || me.isPrimary() || me.isFenced() || state != State.DOWN) {
       return;
     }
     Endpoint to = me.follows().orElseThrow();
@@ -252,6 +297,7 @@ final class Replication {
     everUp = true;
     heardAt = now();
     acknowledge();
+    confirmTo(source);
     // What was written while the answer was on its way.
     source.replication().sendTo(me, link);
   }
@@ -316,6 +362,7 @@ final class Replication {
     if (upTo > me.data().offset()) {
       me.data().catchUp(source, upTo);
       spread();
+      me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     }
   }
 

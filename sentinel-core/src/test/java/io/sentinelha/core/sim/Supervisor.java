@@ -5,14 +5,14 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.Engine;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.Tuning;
+import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.recorder.Recorder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class Supervisor extends Member {
   private final Map<Integer, NodeInfo> reports = new HashMap<>();
 
   private DurableState disk;
-  private Map<Tuning.Period, Long> periods = Map.of();
+  private Map<Period, Long> periods = Map.of();
   private Engine engine;
   private long lastRequest;
   private long wakePlanned = Long.MAX_VALUE;
@@ -69,7 +69,7 @@ public final class Supervisor extends Member {
   }
 
   /** Periods that it is given at every start. */
-  public void tune(Map<Tuning.Period, Long> wanted) {
+  public void tune(Map<Period, Long> wanted) {
     periods = wanted;
   }
 
@@ -98,10 +98,19 @@ public final class Supervisor extends Member {
     for (Observer observer : world.observers()) {
       observer.started(this, disk);
     }
+    disk.primaries().forEach(primary -> primary.pause().ifPresent(p -> restore(primary, p)));
     feed(new Event.Started());
     if (!periods.isEmpty()) {
       ask(id -> new Event.Retune(id, periods), reply -> {});
     }
+  }
+
+  /** The wall clock is that of the world. */
+  private void restore(DurableState.Primary primary, DurableState.Pause pause) {
+    long left = pause.until() - world.scheduler.now();
+    feed(
+        new Event.PauseFailovers(
+            0, primary.name(), left, world.scheduler.now(), pause.stamp(), pause.reason()));
   }
 
   public SupervisorView view() {
@@ -388,12 +397,28 @@ public final class Supervisor extends Member {
                   question.address().host(),
                   question.address().port(),
                   question.epoch(),
-                  candidate),
+                  candidate,
+                  question.electorate(),
+                  question.ordered()),
           reply -> {
             if (reply instanceof Reply.DownState state) {
               answer(from, question, state);
             }
           });
+    } else if (request instanceof Request.PauseFailovers pause) {
+      ask(
+          id ->
+              new Event.PauseFailovers(
+                  id,
+                  pause.name(),
+                  pause.millis(),
+                  world.scheduler.now(),
+                  pause.stamp(),
+                  pause.reason()),
+          reply ->
+              from.back(
+                  new Event.FailoversPaused(
+                      from.link(), attempt, pause.primaryId(), pause.stamp(), reply == Reply.OK)));
     } else {
       throw new AssertionError("a supervisor is never asked " + request);
     }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.sim;
 
-import io.sentinelha.core.engine.Engine;
+import io.sentinelha.core.engine.machine.Engine;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

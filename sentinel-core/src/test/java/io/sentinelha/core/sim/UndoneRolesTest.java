@@ -55,6 +55,21 @@ final class UndoneRolesTest {
     world.until("all agree", () -> isWell(world), 5_000);
   }
 
+  /** Somebody gives the address that the primary had before the last failover. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aReplicaThatIsWatchedAsIfItWereThePrimaryStaysOne(long seed) {
+    World world = acquainted(seed, 1, 2, 1);
+    Supervisor supervisor = world.supervisor(1);
+    supervisor.ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
+    supervisor.ask(id -> new Event.Monitor(id, PRIMARY, world.data(2).address, 1), reply -> {});
+
+    world.run(60_000);
+    assertThat(world.data(2).isPrimary()).isFalse();
+    assertThat(world.data(1).isPrimary()).isTrue();
+    assertThat(said(world, "+monitors-slave")).isTrue();
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void whoeverVotedWaitsForTheOutcomeBeforeItMendsARole(long seed) {

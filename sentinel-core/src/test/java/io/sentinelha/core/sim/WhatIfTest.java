@@ -7,8 +7,8 @@ import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Tuning;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
@@ -60,7 +60,7 @@ final class WhatIfTest {
     int replicas = random.nextInt(5);
     World world = acquainted(seed, supervisors, replicas, 1 + random.nextInt(supervisors));
     world.replicate(3_000, 300, 1_000); // How soon a replica notices that its link is cut.
-    Map<Tuning.Period, Long> periods = Map.of(Tuning.Period.INFO_PERIOD, 2_000L);
+    Map<Period, Long> periods = Map.of(Period.INFO_PERIOD, 2_000L);
     world.supervisors().forEach(s -> s.ask(id -> new Event.Retune(id, periods), reply -> {}));
     List<DataServer> all = List.copyOf(world.servers()).subList(1, 1 + replicas);
     for (DataServer replica : all) {

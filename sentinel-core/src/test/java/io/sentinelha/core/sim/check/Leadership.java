@@ -47,6 +47,10 @@ public final class Leadership implements Observer {
   private final Map<Subject, Order> lastOrders = new HashMap<>();
 
   private final Set<Subject> objectivelyDown = new HashSet<>();
+
+  /** Where an operator has ordered a switchover, for which the primary need not be down. */
+  private final Set<Subject> ordered = new HashSet<>();
+
   private final Map<Subject, Endpoint> addresses = new HashMap<>();
   private final Map<Integer, String> lastCandidacy = new HashMap<>();
   private final Set<Candidacy> stood = new HashSet<>();
@@ -74,7 +78,10 @@ public final class Leadership implements Observer {
     switch (notice.event()) {
       case "+odown" -> objectivelyDown.add(subject(who, notice));
       case "-odown" -> objectivelyDown.remove(subject(who, notice));
+      case "+switchover", "+affirm-master" -> ordered.add(subject(who, notice));
+      case "-switchover-abort" -> ordered.remove(subject(who, notice));
       case "+elected-leader" -> elected(who, Words.group(notice));
+      case "+master-affirmed" -> affirmed(who, Words.group(notice));
       case "+promoted-slave" -> confirmed(who, Words.group(notice));
       case "+try-failover" -> {
         attempts++;
@@ -84,6 +91,7 @@ public final class Leadership implements Observer {
       case "+switch-master" -> {
         switches++;
         objectivelyDown.remove(subject(who, notice));
+        ordered.remove(subject(who, notice));
       }
       default -> {}
     }
@@ -114,7 +122,8 @@ public final class Leadership implements Observer {
         other == who ? "nobody is elected twice in one epoch" : "one leader for each epoch",
         () -> who + " is elected for " + group + " in epoch " + epoch + " after " + other);
     require(
-        objectivelyDown.contains(new Subject(who.index, group)),
+        objectivelyDown.contains(new Subject(who.index, group))
+            || ordered.contains(new Subject(who.index, group)),
         "nobody leads while the primary is not objectively down",
         () -> who + " is elected for " + group);
     requireMandate(who, group, epoch);
@@ -149,6 +158,20 @@ public final class Leadership implements Observer {
         () -> who + " promotes " + node + " in epoch " + epoch + " after " + earlier);
   }
 
+  /** An elected leader leaves the primary where it is, as if it had promoted it. */
+  private void affirmed(Member who, String group) {
+    long epoch = who.promises(group).leaderEpoch();
+    requireMandate(who, group, epoch);
+    DataServer node = who.addressOf(group).flatMap(world::server).orElseThrow();
+    Order earlier =
+        orders.putIfAbsent(
+            new Term(group, epoch), new Order(who, node, world.scheduler.now(), true));
+    require(
+        earlier == null || (earlier.leader == who && earlier.node == node),
+        "one promotion for each epoch",
+        () -> who + " affirms " + node + " in epoch " + epoch + " after " + earlier);
+  }
+
   private void confirmed(Member who, String group) {
     Order order = lastOrders.get(new Subject(who.index, group));
     require(
@@ -162,6 +185,7 @@ public final class Leadership implements Observer {
     for (DurableState.Primary p : loaded.primaries()) {
       Subject subject = new Subject(who.index, p.name());
       objectivelyDown.remove(subject);
+      ordered.remove(subject);
       addresses.put(subject, p.address());
     }
   }

@@ -39,6 +39,9 @@ public final class Lineage implements Observer {
 
   private void selected(Supervisor leader, String group, DataServer chosen) {
     PrimaryView primary = leader.primary(group);
+    if (world.server(primary.node().address()).filter(DataServer::lacksData).isPresent()) {
+      return; // What it says of itself is not what its replicas are compared with.
+    }
     Optional<History> lost = history(leader, primary.node().address());
     NodeInfo report = leader.reportOf(chosen).orElseThrow();
     boolean neverSynced = report.linkDownSeconds() < 0;
@@ -50,12 +53,20 @@ public final class Lineage implements Observer {
           "foreign data that was never synchronised is not promoted",
           leader + " chose " + chosen);
     }
-    if (!neverSynced && !foreign) {
+    boolean isExact = primary.settings().isLossless(); // Its offset tells, whoever it followed.
+    if (!foreign && (!neverSynced || isExact)) {
       return;
+    }
+    if (followsOn(primary, lost, report)) {
+      return; // The primary began a new stream that it has not reported here, and this one has it.
+    }
+    if (report.keepsMore()) {
+      return; // The primary came back without some of its data, and this replica still has them.
     }
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address)
           && isUsable(leader, other)
+          && !hasLess(leader, other.address(), report)
           && isBetter(leader, other.address(), lost, foreign)) {
         throw new Violation(
             world,
@@ -72,6 +83,27 @@ public final class Lineage implements Observer {
                 + ")");
       }
     }
+  }
+
+  private static boolean followsOn(PrimaryView primary, Optional<History> lost, NodeInfo chosen) {
+    return chosen.primary().equals(Optional.of(primary.node().address()))
+        && chosen.linkDownSeconds() >= 0
+        && lost.flatMap(l -> chosen.history().filter(h -> h.previousId().equals(l.id())))
+            .isPresent();
+  }
+
+  /**
+   * Whether the chosen one surely has more: of the same stream, or of another one while this one
+   * was restarted and may not have again what the chosen one has kept all the time.
+   */
+  private boolean hasLess(Supervisor leader, Endpoint address, NodeInfo chosen) {
+    DataServer server = world.server(address).orElseThrow();
+    Optional<History> has = leader.reportOf(server).flatMap(NodeInfo::history);
+    Optional<History> kept = chosen.history();
+    return has.isPresent()
+        && kept.isPresent()
+        && has.get().offset() < kept.get().offset()
+        && (server.wasRestarted() || has.get().id().equals(kept.get().id()));
   }
 
   private String words(Supervisor leader, Endpoint address, Optional<History> lost) {

@@ -52,6 +52,12 @@ public final class Preference implements Observer {
       throw new Violation(
           world, "a replica of priority 0 is not promoted", leader + " chose " + chosen);
     }
+    boolean isAnotherMatter = // Who has most goes first, by what he said when he was cut off.
+        primary.settings().isLossless()
+            || world.server(primary.node().address()).filter(DataServer::lacksData).isPresent();
+    if (isAnotherMatter) {
+      return;
+    }
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address) && Lineage.isUsable(leader, other)) {
         world

@@ -12,7 +12,7 @@ import java.util.List;
 public interface WriteRule {
 
   /** The rules that hold in every world. */
-  List<WriteRule> ALL = List.of(WriteRule::everyLossHasACause);
+  List<WriteRule> ALL = List.of(WriteRule::everyLossHasACause, WriteRule::whatIsPromisedIsKept);
 
   /**
    * Checks the account.
@@ -20,6 +20,18 @@ public interface WriteRule {
    * @throws Violation if the rule is broken
    */
   void check(World world, Ledger ledger);
+
+  /** Replicas had every write before a client heard that it was taken. */
+  private static void whatIsPromisedIsKept(World world, Ledger ledger) {
+    if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {
+      return;
+    }
+    for (Ledger.Lost lost : ledger.close()) {
+      if (lost.takenBy().guard().isSynchronous()) {
+        throw new Violation(world, "a lossless group loses no acknowledged write", lost.toString());
+      }
+    }
+  }
 
   private static void everyLossHasACause(World world, Ledger ledger) {
     for (Ledger.Lost lost : ledger.close()) {

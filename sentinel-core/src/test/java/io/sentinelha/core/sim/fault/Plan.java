@@ -3,8 +3,9 @@ package io.sentinelha.core.sim.fault;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Tuning;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.DataServer;
 import io.sentinelha.core.sim.Supervisor;
 import io.sentinelha.core.sim.World;
@@ -32,7 +33,7 @@ public record Plan(
     int groups,
     int replicas,
     PrimarySettings settings,
-    Map<Tuning.Period, Long> periods,
+    Map<Period, Long> periods,
     boolean acquainted,
     int latency,
     int disk,
@@ -64,13 +65,15 @@ public record Plan(
     int quorum =
         Math.max(1, Math.min(supervisors, majority + pick(random, 0, 0, 0, 0, -1, -1, 1, -2)));
     long downAfter = pick(random, 500, 1_000, 2_000, 2_000, 3_000, 5_000);
-    PrimarySettings settings =
+    PrimarySettings drawn =
         PrimarySettings.defaults(quorum)
             .withDownAfterMillis(downAfter)
             .withFailoverTimeoutMillis(pick(random, 3_000, 5_000, 8_000, 10_000))
             .withParallelSyncs(pick(random, 1, 1, 1, 2, 5))
             .withRefusedDownAfterMillis(pick(random, 0, 0, 300))
             .withGuard(random.nextInt(4) == 0 ? new Guard(1, pick(random, 2, 3, 10)) : Guard.OFF);
+    PrimarySettings settings =
+        isLossless(seed) ? drawn.withWriteSafety(WriteSafety.LOSSLESS) : drawn;
     return new Plan(
         supervisors,
         quorum,
@@ -85,16 +88,26 @@ public record Plan(
         faults(random));
   }
 
+  /** In so many worlds, one has somebody who orders switchovers amid all that. */
+  private static final int SEEDS_PER_OPERATOR = 4;
+
+  /** In so many worlds, one promises that no acknowledged write is lost. */
+  private static final int SEEDS_PER_PROMISE = 5;
+
+  private static boolean isLossless(long seed) {
+    return seed % SEEDS_PER_PROMISE == 2;
+  }
+
   private static int pick(SplittableRandom random, int... among) {
     return among[random.nextInt(among.length)];
   }
 
-  private static Map<Tuning.Period, Long> periods(SplittableRandom random) {
-    Map<Tuning.Period, Long> periods = new EnumMap<>(Tuning.Period.class);
-    periods.put(Tuning.Period.TILT_PERIOD, (long) pick(random, 4_000, 8_000));
-    periods.put(Tuning.Period.INFO_PERIOD, (long) pick(random, 3_000, 5_000, 10_000));
-    periods.put(Tuning.Period.ELECTION_TIMEOUT, (long) pick(random, 3_000, 10_000));
-    periods.put(Tuning.Period.MIN_LINK_RECONNECT_PERIOD, (long) pick(random, 3_000, 15_000));
+  private static Map<Period, Long> periods(SplittableRandom random) {
+    Map<Period, Long> periods = new EnumMap<>(Period.class);
+    periods.put(Period.TILT_PERIOD, (long) pick(random, 4_000, 8_000));
+    periods.put(Period.INFO_PERIOD, (long) pick(random, 3_000, 5_000, 10_000));
+    periods.put(Period.ELECTION_TIMEOUT, (long) pick(random, 3_000, 10_000));
+    periods.put(Period.MIN_LINK_RECONNECT_PERIOD, (long) pick(random, 3_000, 15_000));
     return periods;
   }
 
@@ -141,7 +154,7 @@ public record Plan(
     }
     for (DataServer server : world.servers()) {
       server.setPriority(pick(random, 100, 100, 100, 100, 10, 1, 0));
-      server.setGuard(settings.guard());
+      server.setGuard(settings.enforcedGuard());
     }
     populate(world);
     for (String group : world.groups()) {
@@ -194,9 +207,12 @@ public record Plan(
 
   /** Lets everything happen that was drawn. */
   public Storm unleash(World world) {
-    Storm storm = new Storm(world);
+    Storm storm = new Storm(world, settings.isLossless());
     for (Fault fault : faults) {
       world.scheduler.in(fault.at(), () -> storm.strike(fault));
+    }
+    if (world.seed % SEEDS_PER_OPERATOR == 0) {
+      Operator.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
     }
     return storm;
   }
@@ -206,7 +222,7 @@ public record Plan(
     return 45_000
         + 4 * settings.failoverTimeoutMillis()
         + 4 * settings.downAfterMillis()
-        + periods.getOrDefault(Tuning.Period.TILT_PERIOD, 30_000L)
-        + 3 * periods.getOrDefault(Tuning.Period.INFO_PERIOD, 10_000L);
+        + periods.getOrDefault(Period.TILT_PERIOD, 30_000L)
+        + 3 * periods.getOrDefault(Period.INFO_PERIOD, 10_000L);
   }
 }

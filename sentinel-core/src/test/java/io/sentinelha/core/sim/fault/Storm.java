@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim.fault;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.sim.DataServer;
 import io.sentinelha.core.sim.DataServer.Start;
@@ -31,10 +32,15 @@ public final class Storm implements Observer {
   private final World world;
   private final SplittableRandom random;
   private final List<Ambush> ambushes = new ArrayList<>();
+
+  /** Whether disks keep what is on them, and nobody changes roles by hand. */
+  private final boolean isKind;
+
   private boolean over;
 
-  Storm(World world) {
+  Storm(World world, boolean isKind) {
     this.world = world;
+    this.isKind = isKind;
     this.random = world.chance();
     world.observe(this);
   }
@@ -101,7 +107,7 @@ public final class Storm implements Observer {
               .filter(Host::isAlive)
               .toList()
               .forEach(node -> kill(node, false, fault.duration()));
-      case STRAY_PRIMARY -> replica().ifPresent(DataServer::stray);
+      case STRAY_PRIMARY -> replica().filter(node -> !isKind).ifPresent(DataServer::stray);
       case PAUSE_PRIMARY -> primary().ifPresent(node -> pause(node, fault.duration()));
       default ->
           primary()
@@ -120,9 +126,9 @@ public final class Storm implements Observer {
     later(chance(3) ? duration / 10 : duration, () -> revive(node, with));
   }
 
-  private static void revive(DataServer node, Start with) {
+  private void revive(DataServer node, Start with) {
     if (!node.isAlive()) {
-      node.restart(with);
+      node.restart(isKind ? Start.DATA : with);
     }
   }
 
@@ -142,7 +148,10 @@ public final class Storm implements Observer {
       case STRAY_REPLICA -> {
         // Not another primary's: both groups would fight over the node for ever.
         List<DataServer> others = world.dataOf(node.group).stream().filter(s -> s != node).toList();
-        node.follow(Optional.of(one(others).address));
+        Endpoint to = one(others).address;
+        if (!isKind) {
+          node.follow(Optional.of(to));
+        }
       }
       case RACK -> rack(node, fault.duration());
       default -> {

@@ -36,11 +36,17 @@ public final class Hunt {
     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
       Optional<String> rule = mutant.brokenRule(seed);
       // What is broken without the mutation, too, says nothing about it.
-      if (rule.isPresent() && Trial.brokenRule(seed).isEmpty()) {
+      if (rule.isPresent() && isSound(mutation, seed)) {
         return new Catch(mutation, Optional.of(seed), rule.get());
       }
     }
     return new Catch(mutation, Optional.empty(), "nothing");
+  }
+
+  private static boolean isSound(Mutation mutation, long seed) {
+    return mutation.isOfCluster()
+        ? Trial.brokenRuleOfCluster(seed).isEmpty()
+        : Trial.brokenRule(seed).isEmpty();
   }
 
   /** Hunts all of them, as many at once as there are cores; tells each in the order of the list. */

@@ -54,7 +54,8 @@ final class Mutant {
     ClassLoader loader = new Loader(Mutant.class.getClassLoader(), compiled);
     try {
       Class<?> entry = Class.forName(Trial.class.getName(), true, loader);
-      return new Mutant(entry.getMethod("brokenRule", long.class));
+      String method = mutation.isOfCluster() ? "brokenRuleOfCluster" : "brokenRule";
+      return new Mutant(entry.getMethod(method, long.class));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
@@ -119,7 +120,7 @@ final class Mutant {
   /** Where the classes of the modules and of the annotations were loaded from. */
   private static List<Path> classPath() {
     return Stream.of(
-            io.sentinelha.core.engine.Engine.class,
+            io.sentinelha.core.engine.machine.Engine.class,
             io.sentinelha.quorum.Ballot.class,
             org.jspecify.annotations.NullMarked.class)
         .map(c -> c.getProtectionDomain().getCodeSource().getLocation())

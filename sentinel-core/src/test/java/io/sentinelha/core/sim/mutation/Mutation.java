@@ -27,9 +27,67 @@ record Mutation(
     return new Mutation(name, breaks, "quorum", QUORUM + type, original, replacement);
   }
 
+  private static Mutation roster(
+      String name, String breaks, String type, String original, String replacement) {
+    return quorum(name, breaks, "roster." + type, original, replacement);
+  }
+
+  /** Whether members that come and go find it, rather than masters that die. */
+  boolean isOfCluster() {
+    return type.startsWith(QUORUM + "roster.");
+  }
+
   /** All of them. */
   static final List<Mutation> ALL =
       List.of(
+          roster(
+              "a minority changes the list",
+              "one list for each version",
+              "Council",
+              "begin(change, ctx.roster().majority(), serves);",
+              "begin(change, 1, serves);"),
+          roster(
+              "no epoch floor",
+              "one leader for each epoch",
+              "Ledger",
+              "&& epoch.isAfter(roster.floor());",
+              ";"),
+          roster(
+              "two changes at once",
+              "one list for each version",
+              "Ledger",
+              "isOutdated = asked.version() != next() || asked.attempt().compareTo(promised) < 0;",
+              "isOutdated = asked.version() != next();"),
+          roster(
+              "autoclean without a majority",
+              "one list for each version",
+              "Upkeep",
+              "if (mayShrink && ctx.hearsMajority() && ctx.leads()) {",
+              "ctx.roster().members().stream()"
+                  + ".filter(m -> mayShrink && ctx.neighbour(m.id()).silence(ctx.now) >= term)"
+                  + ".map(m -> new Change.Remove(m.id(), Removal.CLEANED)).findFirst()"
+                  + ".ifPresent(c -> ctx.ledger ="
+                  + " Ledger.of(ctx.roster().with(c, ctx.around.voted())));"
+                  + " if (term < 0) {"),
+          roster(
+              "a learner is a member before that is agreed on",
+              "one list for each version",
+              "Entering",
+              "council.want(new Change.Add(who), 0, Optional.of(who));",
+              "ctx.send(who.name(), new Message.Install("
+                  + "ctx.roster().with(new Change.Add(who), ctx.around.voted())));"),
+          roster(
+              "who was removed goes on",
+              "nobody acts by a list without itself",
+              "Installation",
+              "if (!next.has(ctx.self.id())) {",
+              "if (!next.exists()) {"),
+          roster(
+              "a join lowers the epoch",
+              "one vote for each epoch",
+              "Installation",
+              "ctx.silence = ctx.silence.max(ctx.around.voted());",
+              ""),
           quorum(
               "majority off by one",
               "a leader needs more than half",
@@ -75,142 +133,166 @@ record Mutation(
           engine(
               "vote not saved before speaking",
               "a vote is on disk before it is spoken",
-              "Voting",
+              "failover.Voting",
               "if (ctx.durability.isSafe(primary.votedVersion)) {",
               "if (primary.votedVersion >= 0) {"),
           engine(
               "own vote not saved before asking",
               "a candidacy is on disk before anybody hears of it",
-              "Election",
+              "failover.Election",
               "if (!ctx.durability.isSafe(electing.ownVote())) {",
               "if (electing.ownVote() < 0) {"),
           engine(
               "vote given although saving failed",
               "a vote that cannot be saved is not given",
-              "Voting",
+              "failover.Voting",
               "new Effect.Answer(requestId, new Reply.DownState(down, NOBODY, savedEpoch)));",
               "new Effect.Answer(requestId, withVote));"),
           engine(
               "vote told with another epoch",
               "a vote is told with the epoch in which it was given",
-              "Voting",
+              "failover.Voting",
               "new Reply.DownState(down, votes.candidate().orElse(NOBODY), votes.epoch().value());",
               "new Reply.DownState(down, votes.candidate().orElse(NOBODY),"
                   + " ctx.currentEpoch.value());"),
           engine(
               "votes of other epochs counted",
               "a vote counts in its own epoch only",
-              "Election",
+              "failover.Election",
               "instanceof Electing electing && electing.epoch().equals(epoch)) {",
               "instanceof Electing electing) {"),
           engine(
               "retry without a new epoch",
               "each candidacy has an epoch of its own",
-              "Election",
+              "failover.Election",
               "boolean unusedHere =\n        ctx.currentEpoch.isAfter(primary.votes.epoch())\n"
                   + "            && ctx.currentEpoch.isAfter(primary.configEpoch);",
               "boolean unusedHere = true;"),
           engine(
               "candidate does not stand down",
               "nobody leads while the primary is not objectively down",
-              "Election",
-              "if (!primary.isObjectivelyDown()) {\n      notElected",
-              "if (primary.name.isEmpty()) {\n      notElected"),
+              "failover.Election",
+              "if (!electing.forced() && !primary.isObjectivelyDown()) {",
+              "if (primary.name.isEmpty()) {"),
+          engine(
+              "no replica is cut off",
+              "a lossless group loses no acknowledged write",
+              "failover.Lossless",
+              "return cutOff(primary, epoch).size() >= needed(primary);",
+              "return true;"),
+          engine(
+              "one replica too few is cut off",
+              "a lossless group loses no acknowledged write",
+              "failover.Lossless",
+              "return Math.max(1, mayHave - confirming + 1);",
+              "return Math.max(1, mayHave - confirming);"),
+          engine(
+              "replicas are compared by what they said before they were cut off",
+              "a lossless group loses no acknowledged write",
+              "failover.Lossless",
+              "return cutOff(primary, epoch).size() >= needed(primary);",
+              "return primary.replicas().stream().filter(r -> !r.isDown()).count() >= needed(primary);"),
+          engine(
+              "a pause outlives its switchover",
+              "nobody leads while the primary is not objectively down",
+              "failover.Switchover",
+              "      PlannedFailover.stop(ctx, primary);\n",
+              ""),
           engine(
               "dead voters ignored",
               "the majority is of all supervisors, the dead included",
-              "WatchedPrimary",
-              "return opinions.size() + 1;",
+              "model.WatchedPrimary",
+              "return ctx.electorate.map(Electorate::size).orElse(opinions.size() + 1);",
               "return 1 + (int) opinions.values().stream().filter(o -> !o.isDown()).count();"),
           engine(
               "epoch forgotten at a restart",
               "the current epoch never falls",
-              "Context",
+              "context.Context",
               "this.currentEpoch = loaded.currentEpoch();",
               "this.currentEpoch = Epoch.ZERO;"),
           engine(
               "vote forgotten at a restart",
               "one vote for each epoch",
-              "WatchedPrimary",
+              "model.WatchedPrimary",
               "this.votes = Votes.afterRestart(from.leaderEpoch());",
               "this.votes = Votes.NONE;"),
           engine(
               "equal configuration epoch switches",
               "only a newer configuration is followed",
-              "Gossip",
+              "watch.Gossip",
               "if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {",
               "if (!primary.configEpoch.isAfter(config) && hello.primary().isReachable()) {"),
           engine(
               "any configuration switches",
               "only a newer configuration is followed",
-              "Gossip",
+              "watch.Gossip",
               "if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {",
               "if (hello.primary().isReachable()) {"),
           engine(
               "promotion without a new configuration epoch",
               "a configuration carries the epoch of its failover",
-              "Promotion",
+              "failover.Promotion",
               "primary.configEpoch = awaiting.epoch();",
               ""),
           engine(
               "promotion not confirmed",
               "a promotion is announced when it has happened",
-              "Promotion",
+              "failover.Promotion",
               "new AwaitingPromotion(ordering.epoch(), ordering.forced(), ctx.now, chosen, false));",
               "new AwaitingPromotion(ordering.epoch(), ordering.forced(), ctx.now, chosen, false));"
                   + " confirmed(ctx, primary, (AwaitingPromotion) primary.failover());"),
           engine(
               "clients told before it is saved",
               "an address is on disk before it is spoken",
-              "ViewBuilder",
+              "machine.ViewBuilder",
               "unsafe ? primary.node().address : primary.address()",
               "primary.address()"),
           engine(
               "hello told before it is saved",
               "an epoch is on disk before it is spoken",
-              "HelloWriter",
+              "watch.HelloWriter",
               "ctx.durability.saved().currentEpoch().value(),",
               "ctx.currentEpoch.value(),"),
           engine(
               "no abort on timeout",
               "a leader does not wait for ever",
-              "Promotion",
+              "failover.Promotion",
               "return chosen.isDown() || tooLong;",
               "return false;"),
           engine(
               "lineage forgotten",
               "a replica that is fit goes before one of doubtful data",
-              "ReplicaSelection",
+              "failover.ReplicaSelection",
               "return c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));",
               "return Optional.empty();"),
           engine(
               "never synchronised replica eligible",
               "foreign data that was never synchronised is not promoted",
-              "ReplicaSelection",
+              "failover.ReplicaSelection",
               "if (foreign && wasNeverSynced(replica) && !mayHaveForgotten(replica)) {",
               "if (replica.priority < 0) {"),
           engine(
               "priority 0 eligible",
               "a replica of priority 0 is not promoted",
-              "ReplicaSelection",
+              "failover.ReplicaSelection",
               "if (replica.priority == 0) {",
               "if (replica.priority < 0) {"),
           engine(
               "priority reversed",
               "among equal data the smaller priority is promoted",
-              "ReplicaSelection",
+              "failover.ReplicaSelection",
               "Comparator.comparingInt(replica -> replica.priority);",
               "Comparator.comparingInt(replica -> -replica.priority);"),
           engine(
               "smallest offset wins",
               "among equal priorities the greater offset is promoted",
-              "ReplicaSelection",
+              "failover.ReplicaSelection",
               "Comparator.<DataNode>comparingLong(replica -> replica.offset).reversed();",
               "Comparator.<DataNode>comparingLong(replica -> replica.offset);"),
           engine(
               "former primary left alone",
               "who comes back as a primary is made a replica",
-              "Reports",
+              "watch.Reports",
               "&& (stable || cameBackOutdated(primary, node))\n",
               "&& node.runId.isEmpty()\n"));
 }

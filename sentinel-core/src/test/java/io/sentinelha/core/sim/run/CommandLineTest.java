@@ -27,7 +27,7 @@ final class CommandLineTest {
   private final Set<Long> seen = new ConcurrentSkipListSet<>();
 
   private int run(String... args) throws Exception {
-    return Simulation.run(List.of(args), this::world, print(out), print(err));
+    return Simulation.run(List.of(args), this::world, this::world, print(out), print(err));
   }
 
   private static PrintStream print(ByteArrayOutputStream to) {

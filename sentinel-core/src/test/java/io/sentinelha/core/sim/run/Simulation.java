@@ -39,15 +39,21 @@ public final class Simulation {
   }
 
   public static void main(String[] args) throws IOException, InterruptedException {
-    System.exit(run(List.of(args), SeedRun::of, System.out, System.err));
+    System.exit(run(List.of(args), SeedRun::of, Simulation::tell, System.out, System.err));
   }
 
   /**
    * Does what is asked for and returns the exit status.
    *
    * @param worlds runs the world of a seed
+   * @param told runs it and writes down what happens
    */
-  static int run(List<String> args, LongFunction<Outcome> worlds, PrintStream out, PrintStream err)
+  public static int run(
+      List<String> args,
+      LongFunction<Outcome> worlds,
+      LongFunction<Outcome> told,
+      PrintStream out,
+      PrintStream err)
       throws IOException, InterruptedException {
     Request request;
     try {
@@ -65,7 +71,7 @@ public final class Simulation {
       return WRONG_USAGE;
     }
     if (request.only().isPresent()) {
-      return one(request.only().get());
+      return one(told.apply(request.only().get()), out);
     }
     Simulation simulation = new Simulation(request.threads(), worlds, err);
     simulation.inARow(request.from(), request.seeds());
@@ -89,13 +95,15 @@ public final class Simulation {
     }
   }
 
-  private static int one(long seed) {
-    Outcome outcome = SeedRun.withTranscript(seed);
+  private static Outcome tell(long seed) {
     System.out.println("seed " + seed + ": " + Plan.of(seed));
-    outcome.lines().forEach(System.out::println);
-    System.out.println(outcome.isSound() ? "no rule was broken" : "BROKEN " + outcome.message());
-    System.out.printf(
-        "history %016x, %d writes acknowledged%n", outcome.hash(), outcome.acknowledged());
+    return SeedRun.withTranscript(seed);
+  }
+
+  private static int one(Outcome outcome, PrintStream out) {
+    outcome.lines().forEach(out::println);
+    out.println(outcome.isSound() ? "no rule was broken" : "BROKEN " + outcome.message());
+    out.printf("history %016x, %d writes acknowledged%n", outcome.hash(), outcome.acknowledged());
     return outcome.isSound() ? 0 : 1;
   }
 

@@ -61,11 +61,11 @@ final class SimulationTest {
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
-    "1, 99c32aa93fe240c1",
-    "2, 4c24d9c6b777eb95",
+    "1, f088f60f022e99db",
+    "2, 8edf6be46005a472",
     "3, a24df15c4dbda3d7",
-    "4, f8e7d70e6dd08d69",
-    "5, 3415a80ed0d9d58b",
+    "4, aad5dd9e31ffdef0",
+    "5, 14ed3efc130e215e",
     "6, 6d044b71f2ccbb7c"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {

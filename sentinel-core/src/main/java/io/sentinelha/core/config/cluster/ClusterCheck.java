@@ -1,0 +1,246 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.core.config.cluster.Finding.Weight;
+import io.sentinelha.quorum.roster.NodeName;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Judges what single lines about the cluster cannot show. */
+public final class ClusterCheck {
+
+  private static final int SHORT_SECRET = 16;
+
+  private final ClusterDraft draft;
+  private final List<Finding> found = new ArrayList<>();
+
+  private ClusterCheck(ClusterDraft draft) {
+    this.draft = draft;
+  }
+
+  /**
+   * Everything that is the matter; values that cannot be read are passed over.
+   *
+   * @param directory where relative names of files start
+   */
+  public static List<Finding> of(ClusterDraft draft, Path directory) {
+    ClusterCheck check = new ClusterCheck(draft);
+    if (draft.isOn()) {
+      draft.badNode().ifPresent(bad -> check.found.add(unreadable(bad)));
+      check.secret();
+      check.ports();
+      check.searches();
+      check.missing();
+      check.files(directory);
+      check.token();
+      check.numbers();
+      check.ownName();
+    } else if (draft.says(ClusterKeys.NODE) || draft.isUnreadable(ClusterKeys.NODE)) {
+      check.warn(ClusterKeys.NODE, "has no effect: no 'cluster.' directive asks for a cluster", "");
+    }
+    return check.found;
+  }
+
+  private static Finding unreadable(BadSetting node) {
+    return new Finding(Weight.ERROR, ClusterKeys.NODE.name(), node.rule(), node.value());
+  }
+
+  private void secret() {
+    boolean isShort =
+        draft
+            .find(ClusterKeys.SECRET)
+            .filter(secret -> secret.text().length() < SHORT_SECRET)
+            .isPresent();
+    if (isShort) {
+      warn(
+          ClusterKeys.SECRET,
+          "should have at least " + SHORT_SECRET + " characters: a short one can be guessed",
+          "");
+    }
+  }
+
+  private void ports() {
+    BusPorts ports = draft.ports();
+    boolean computed = ports.mode() == BusPorts.Mode.COMPUTED;
+    if (!draft.isUnreadable(ClusterKeys.PORT_MODE)) {
+      String mode = ClusterKeys.PORT_MODE.name() + " is " + (computed ? "computed" : "mapper");
+      Set<ClusterKey<?>> idle =
+          computed
+              ? Set.of(ClusterKeys.MAPPER_PORT, ClusterKeys.LISTEN_MIN, ClusterKeys.LISTEN_MAX)
+              : Set.of(ClusterKeys.BASE_PORT);
+      ClusterKeys.ALL.stream()
+          .filter(key -> idle.contains(key) && draft.says(key))
+          .forEach(key -> warn(key, "has no effect: " + mode, ""));
+    }
+    if (!computed && ports.lowest() > ports.highest()) {
+      error(
+          ClusterKeys.LISTEN_MIN,
+          "must not be above " + ClusterKeys.LISTEN_MAX.name() + " (" + ports.highest() + ")",
+          Integer.toString(ports.lowest()));
+    }
+    if (computed) {
+      draft.find(ClusterKeys.NODE).ifPresent(node -> port(ClusterKeys.NODE, node));
+      if (draft.get(ClusterKeys.DISCOVERY) == Search.STATIC) {
+        draft
+            .find(ClusterKeys.SEEDS)
+            .orElse(List.of())
+            .forEach(seed -> port(ClusterKeys.SEEDS, seed));
+        samePlace();
+      }
+    }
+  }
+
+  /** Two with one number on one host: the second one could not listen. */
+  private void samePlace() {
+    Map<String, NodeName> places = new HashMap<>();
+    for (NodeName seed : draft.find(ClusterKeys.SEEDS).orElse(List.of())) {
+      OptionalInt port = draft.ports().computed(seed);
+      if (port.isPresent()) {
+        NodeName other = places.putIfAbsent(seed.host() + " " + port.getAsInt(), seed);
+        if (other != null && !other.name().equals(seed.name())) {
+          warn(
+              ClusterKeys.SEEDS,
+              "has two members that would listen at port "
+                  + port.getAsInt()
+                  + " of one host, "
+                  + other
+                  + " and "
+                  + seed
+                  + ": end one name with another number, or say the port: Name@Host:Port",
+              "");
+        }
+      }
+    }
+  }
+
+  private void port(ClusterKey<?> key, NodeName node) {
+    if (draft.ports().computed(node).isEmpty()) {
+      error(
+          key,
+          "leads to a port above "
+              + Values.HIGHEST_PORT
+              + ": the number at the end of the name is added to "
+              + ClusterKeys.BASE_PORT.name()
+              + " ("
+              + draft.ports().base()
+              + "); choose a smaller one, or say the port: Name@Host:Port",
+          node.toString());
+    }
+  }
+
+  /** Options of other ways to search. */
+  private void searches() {
+    if (draft.isUnreadable(ClusterKeys.DISCOVERY)) {
+      return;
+    }
+    String search = draft.get(ClusterKeys.DISCOVERY).word();
+    ClusterKeys.ALL.stream()
+        .filter(key -> draft.says(key) && !key.search().isEmpty() && !key.search().equals(search))
+        .forEach(key -> warn(key, "has no effect: cluster.discovery is " + search, ""));
+  }
+
+  private void missing() {
+    for (ClusterKey<?> key : draft.missing()) {
+      boolean always = key.search().isEmpty() && key.isRequired();
+      String search = draft.get(ClusterKeys.DISCOVERY).word();
+      String why = always ? "in a cluster" : "with cluster.discovery " + search;
+      String reason =
+          key.is(ClusterKeys.BOOTSTRAP)
+              ? " (more than half of all members that there will be, so that no two parts of them"
+                  + " found a cluster each)"
+              : "";
+      String line = "'" + key.name() + " " + key.form() + "'";
+      String rule =
+          "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
+      found.add(new Finding(Weight.ERROR_HERE, key.name(), rule, Optional.empty()));
+    }
+  }
+
+  private void files(Path directory) {
+    if (draft.get(ClusterKeys.DISCOVERY) != Search.ETCD) {
+      return;
+    }
+    for (ClusterKey<Path> key :
+        List.of(ClusterKeys.ETCD_AUTHORITY, ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY)) {
+      draft
+          .find(key)
+          .filter(file -> !Files.isReadable(directory.resolve(file)))
+          .ifPresent(
+              file -> add(Weight.ERROR_HERE, key, "must name a file that can be read", file));
+    }
+    together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
+    together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
+  }
+
+  /** The service account's token must not be read on the way. */
+  private void token() {
+    draft
+        .find(ClusterKeys.K8S_SERVER)
+        .filter(url -> "http".equalsIgnoreCase(url.getScheme()))
+        .filter(url -> draft.get(ClusterKeys.DISCOVERY) == Search.K8S)
+        .filter(url -> !draft.get(ClusterKeys.K8S_INSECURE))
+        .ifPresent(
+            url ->
+                error(
+                    ClusterKeys.K8S_SERVER,
+                    "must begin with https://, or everybody on the way can read the token; '"
+                        + ClusterKeys.K8S_INSECURE.name()
+                        + " on' allows it",
+                    url.toString()));
+  }
+
+  private void together(ClusterKey<?> one, ClusterKey<?> other) {
+    if (draft.says(one) && !draft.says(other) && !draft.isUnreadable(other)) {
+      error(one, "needs " + other.name() + " too", "");
+    }
+  }
+
+  /** Numbers with which a part of the members could act as if it were all of them. */
+  private void numbers() {
+    if (draft.isUnreadable(ClusterKeys.DISCOVERY) || draft.isUnreadable(ClusterKeys.SEEDS)) {
+      return;
+    }
+    atLeast(
+        ClusterKeys.BOOTSTRAP,
+        draft.safeBootstrap(),
+        "otherwise two parts of a new cluster can found one each");
+    atLeast(
+        ClusterKeys.MIN_VOTERS,
+        draft.safeMinVoters(),
+        "otherwise a supervisor that has found nobody yet fails masters over alone");
+  }
+
+  private void atLeast(ClusterKey<Integer> key, int least, String reason) {
+    draft
+        .find(key)
+        .filter(number -> number < least)
+        .ifPresent(n -> add(Weight.WARNING, key, "should be at least " + least + ": " + reason, n));
+  }
+
+  private void ownName() {
+    Optional<NodeName> self = draft.find(ClusterKeys.NODE);
+    if (self.isPresent()) {
+      found.addAll(OwnName.check(draft, self.get()));
+    }
+  }
+
+  private void warn(ClusterKey<?> key, String rule, String value) {
+    add(Weight.WARNING, key, rule, value);
+  }
+
+  private void error(ClusterKey<?> key, String rule, String value) {
+    add(Weight.ERROR, key, rule, value);
+  }
+
+  private void add(Weight weight, ClusterKey<?> key, String rule, Object value) {
+    Optional<String> shown = Optional.of(value.toString()).filter(text -> !text.isEmpty());
+    found.add(new Finding(weight, key.name(), rule, shown));
+  }
+}

@@ -1,0 +1,153 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.quorum.roster.NodeName;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What has been said about the cluster. Of two values of one directive the later counts. */
+public final class ClusterDraft {
+
+  private final Map<String, String> texts = new HashMap<>();
+  private final Set<String> unreadable = new HashSet<>();
+  private Optional<BadSetting> badNode = Optional.empty();
+
+  /**
+   * Takes a value if it can be read. A node's name is judged later: without a cluster it may be
+   * anything.
+   */
+  public void say(ClusterKey<?> key, String text) throws BadSetting {
+    try {
+      take(key, text);
+    } catch (BadSetting e) {
+      if (!key.is(ClusterKeys.NODE)) {
+        throw e;
+      }
+      badNode = Optional.of(e);
+    }
+  }
+
+  private void take(ClusterKey<?> key, String text) throws BadSetting {
+    unreadable.add(key.name());
+    boolean isEmpty = text.replace(',', ' ').isBlank();
+    if (isEmpty && (key.isRequired() || !key.standard().isEmpty())) {
+      throw new BadSetting("must not be empty");
+    }
+    if (!isEmpty) {
+      key.reading().read(text);
+    }
+    unreadable.remove(key.name());
+    texts.put(key.name(), isEmpty ? "" : text);
+  }
+
+  /** Whether there is to be a cluster. */
+  public boolean isOn() {
+    return texts.keySet().stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX))
+        || unreadable.stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX));
+  }
+
+  /** What is wrong with this supervisor's name. */
+  Optional<BadSetting> badNode() {
+    return badNode;
+  }
+
+  boolean says(ClusterKey<?> key) {
+    return texts.containsKey(key.name());
+  }
+
+  /** Whether a value was given that cannot be read, so that nothing can be said about it. */
+  boolean isUnreadable(ClusterKey<?> key) {
+    return unreadable.contains(key.name());
+  }
+
+  /** What was said, or else the standard; empty when there is neither. */
+  <T> Optional<T> find(ClusterKey<T> key) {
+    String text = texts.getOrDefault(key.name(), key.standard());
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(key.reading().read(text));
+    } catch (BadSetting e) {
+      throw new AssertionError(key.name() + " was read before", e);
+    }
+  }
+
+  <T> T get(ClusterKey<T> key) {
+    return find(key).orElseThrow(() -> new IllegalStateException(key.name() + " has no value"));
+  }
+
+  /** What must be given and is not. */
+  List<ClusterKey<?>> missing() {
+    Search search = get(ClusterKeys.DISCOVERY);
+    return ClusterKeys.ALL.stream()
+        .filter(key -> !says(key) && !isUnreadable(key))
+        .filter(key -> key.search().isEmpty() || key.search().equals(search.word()))
+        .filter(key -> key.isRequired() || (key.is(ClusterKeys.BOOTSTRAP) && search.isOpen()))
+        .toList();
+  }
+
+  BusPorts ports() {
+    return new BusPorts(
+        get(ClusterKeys.PORT_MODE),
+        get(ClusterKeys.BASE_PORT),
+        get(ClusterKeys.MAPPER_PORT),
+        get(ClusterKeys.LISTEN_MIN),
+        get(ClusterKeys.LISTEN_MAX));
+  }
+
+  /** The seeds, each with its port where that follows from its name, so that none counts twice. */
+  Set<NodeName> seeds() {
+    Set<NodeName> distinct = new HashSet<>();
+    find(ClusterKeys.SEEDS).orElse(List.of()).forEach(seed -> distinct.add(withPort(seed)));
+    return distinct;
+  }
+
+  NodeName withPort(NodeName node) {
+    BusPorts ports = ports();
+    int port = ports.mode() == BusPorts.Mode.COMPUTED ? ports.computed(node).orElse(0) : 0;
+    return port == 0 ? node : new NodeName(node.name(), node.host(), port);
+  }
+
+  /** The fewest nodes that can found the cluster without another part of it doing so too. */
+  int safeBootstrap() {
+    return switch (get(ClusterKeys.DISCOVERY)) {
+      case MANUAL -> 1;
+      case STATIC -> seeds().isEmpty() ? 1 : seeds().size() / 2 + 1;
+      default -> 2;
+    };
+  }
+
+  int safeMinVoters() {
+    return get(ClusterKeys.DISCOVERY) == Search.MANUAL ? 1 : 2;
+  }
+
+  /**
+   * What it comes to.
+   *
+   * @param directory where relative names of files start
+   * @return empty when nothing was said about a cluster, or something is missing that is given on
+   *     the machine for which the file is meant
+   */
+  public Optional<ClusterSettings> settings(Path directory) {
+    if (!isOn() || !missing().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new ClusterSettings(
+            get(ClusterKeys.NODE),
+            get(ClusterKeys.NAME),
+            get(ClusterKeys.SECRET),
+            ports(),
+            Discoveries.of(this, directory),
+            get(ClusterKeys.RETRY),
+            find(ClusterKeys.BOOTSTRAP).orElseGet(this::safeBootstrap),
+            find(ClusterKeys.MIN_VOTERS).orElseGet(this::safeMinVoters),
+            get(ClusterKeys.AUTOHEAL),
+            get(ClusterKeys.AUTOCLEAN),
+            get(ClusterKeys.AUTOCLEAN_LEAST)));
+  }
+}

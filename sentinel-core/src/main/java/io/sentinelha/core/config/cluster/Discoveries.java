@@ -1,0 +1,58 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.Discovery;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Makes a {@link Discovery} of what was said about it. */
+final class Discoveries {
+
+  private Discoveries() {}
+
+  static Discovery of(ClusterDraft draft, Path directory) {
+    return switch (draft.get(ClusterKeys.DISCOVERY)) {
+      case MANUAL -> new Discovery.Manual();
+      case STATIC -> new Discovery.Static(draft.find(ClusterKeys.SEEDS).orElse(List.of()));
+      case MCAST -> multicast(draft);
+      case DNS ->
+          new Discovery.Dns(
+              draft.get(ClusterKeys.DNS_NAME),
+              draft.get(ClusterKeys.DNS_APP),
+              draft.get(ClusterKeys.DNS_TYPE));
+      case ETCD -> etcd(draft, directory);
+      case K8S -> kubernetes(draft, directory);
+    };
+  }
+
+  private static Discovery multicast(ClusterDraft draft) {
+    return new Discovery.Multicast(
+        draft.get(ClusterKeys.MCAST_GROUP),
+        draft.get(ClusterKeys.MCAST_PORTS),
+        draft.get(ClusterKeys.MCAST_IFACE),
+        draft.get(ClusterKeys.MCAST_TTL),
+        draft.get(ClusterKeys.MCAST_LOOP));
+  }
+
+  private static Discovery etcd(ClusterDraft draft, Path directory) {
+    return new Discovery.Etcd(
+        draft.get(ClusterKeys.ETCD_SERVER),
+        draft.get(ClusterKeys.ETCD_PREFIX),
+        draft.get(ClusterKeys.ETCD_TTL),
+        draft.find(ClusterKeys.ETCD_AUTHORITY).map(directory::resolve),
+        draft.find(ClusterKeys.ETCD_CERTIFICATE).map(directory::resolve),
+        draft.find(ClusterKeys.ETCD_KEY).map(directory::resolve));
+  }
+
+  private static Discovery kubernetes(ClusterDraft draft, Path directory) {
+    return new Discovery.Kubernetes(
+        draft.get(ClusterKeys.K8S_SERVER),
+        draft.get(ClusterKeys.K8S_SERVICE),
+        draft.get(ClusterKeys.K8S_NAMESPACE),
+        draft.get(ClusterKeys.K8S_TYPE),
+        draft.get(ClusterKeys.K8S_APP),
+        draft.find(ClusterKeys.K8S_SUFFIX).orElse(""),
+        draft.get(ClusterKeys.K8S_NOT_READY),
+        draft.get(ClusterKeys.K8S_INSECURE),
+        directory.resolve(draft.get(ClusterKeys.K8S_ACCOUNT)));
+  }
+}

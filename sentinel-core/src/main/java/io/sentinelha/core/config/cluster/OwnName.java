@@ -1,0 +1,129 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.cluster.Discovery.AddressType;
+import io.sentinelha.core.cluster.Discovery.RecordType;
+import io.sentinelha.core.config.cluster.Finding.Weight;
+import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.quorum.roster.NodeName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Compares a supervisor's name with the one under which others will find it. Where the two differ,
+ * nobody can connect, and it would take itself for somebody else.
+ */
+final class OwnName {
+
+  private final ClusterDraft draft;
+  private final NodeName self;
+  private final List<Finding> found = new ArrayList<>();
+
+  private OwnName(ClusterDraft draft, NodeName self) {
+    this.draft = draft;
+    this.self = self;
+  }
+
+  static List<Finding> check(ClusterDraft draft, NodeName self) {
+    OwnName name = new OwnName(draft, self);
+    switch (draft.get(ClusterKeys.DISCOVERY)) {
+      case STATIC -> name.amongSeeds();
+      case DNS -> name.asDnsSays();
+      case K8S -> name.asKubernetesSays();
+      default -> {} // Others are told the name.
+    }
+    return name.found;
+  }
+
+  private void amongSeeds() {
+    if (draft.isUnreadable(ClusterKeys.SEEDS)) {
+      return;
+    }
+    String seeds = ClusterKeys.SEEDS.name();
+    if (draft.seeds().isEmpty()) {
+      String rule = "static finds nobody: name the members in " + seeds;
+      found.add(new Finding(Weight.WARNING, ClusterKeys.DISCOVERY.name(), rule, Optional.empty()));
+    } else if (!draft.seeds().contains(draft.withPort(self))) {
+      add(Weight.WARNING, "is not among " + seeds + ": is it spelled as there?");
+    }
+  }
+
+  private void asDnsSays() {
+    startsWith(ClusterKeys.DNS_APP);
+    RecordType type = draft.get(ClusterKeys.DNS_TYPE);
+    boolean fits =
+        switch (type) {
+          case A -> isAddress() && !isV6();
+          case AAAA -> isV6();
+          case SRV -> !isAddress();
+        };
+    if (!fits && !draft.isUnreadable(ClusterKeys.DNS_TYPE)) {
+      String host =
+          switch (type) {
+            case A -> "its IPv4 address";
+            case AAAA -> "its IPv6 address";
+            case SRV -> "the host name of its SRV record";
+          };
+      behindAt(host, ClusterKeys.DNS_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT));
+    }
+  }
+
+  private void asKubernetesSays() {
+    startsWith(ClusterKeys.K8S_APP);
+    AddressType type = draft.get(ClusterKeys.K8S_TYPE);
+    String typed = ClusterKeys.K8S_TYPE.name() + " " + type.name().toLowerCase(Locale.ROOT);
+    if (draft.isUnreadable(ClusterKeys.K8S_TYPE) || draft.isUnreadable(ClusterKeys.K8S_SUFFIX)) {
+      return;
+    }
+    if (type == AddressType.IP) {
+      if (!isAddress()) {
+        behindAt("the pod's address", typed);
+      }
+      return;
+    }
+    Optional<String> suffix = draft.find(ClusterKeys.K8S_SUFFIX);
+    if (suffix.isEmpty()) {
+      String usual = type == AddressType.DNS ? "pod.cluster.local" : "svc.cluster.local";
+      String rule =
+          "needs "
+              + ClusterKeys.K8S_SUFFIX.name()
+              + " too, usually "
+              + usual
+              + ", to make full names";
+      found.add(new Finding(Weight.ERROR, ClusterKeys.K8S_TYPE.name(), rule, Optional.empty()));
+    } else if (type == AddressType.DNS || draft.says(ClusterKeys.K8S_SERVICE)) {
+      String service = type == AddressType.DNS ? "" : draft.get(ClusterKeys.K8S_SERVICE) + ".";
+      String end = "." + service + draft.get(ClusterKeys.K8S_NAMESPACE) + "." + suffix.get();
+      if (!self.host().endsWith(end.toLowerCase(Locale.ROOT))) {
+        behindAt("a host name that ends in " + end, typed);
+      }
+    }
+  }
+
+  private void startsWith(ClusterKey<String> app) {
+    Optional<String> name = draft.find(app);
+    if (name.isPresent() && !name.get().equals(self.name())) {
+      String start = "'" + name.get() + "@'";
+      add(Weight.ERROR, "must begin with " + start + ": others call it so by " + app.name());
+    }
+  }
+
+  private void behindAt(String host, String reason) {
+    add(
+        Weight.ERROR,
+        "must have " + host + " behind the '@': others call it so by '" + reason + "'");
+  }
+
+  private void add(Weight weight, String rule) {
+    found.add(new Finding(weight, ClusterKeys.NODE.name(), rule, Optional.of(self.toString())));
+  }
+
+  private boolean isAddress() {
+    return IpLiteral.canonical(self.host()).isPresent() || isV6();
+  }
+
+  private boolean isV6() {
+    return self.host().indexOf(':') >= 0;
+  }
+}

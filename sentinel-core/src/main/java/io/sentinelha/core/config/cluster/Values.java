@@ -1,0 +1,231 @@
+package io.sentinelha.core.config.cluster;
+
+import io.sentinelha.core.config.cluster.ClusterKey.Reading;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.quorum.roster.NodeName;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads the values of directives about the cluster. */
+final class Values {
+
+  static final int HIGHEST_PORT = 65_535;
+
+  private static final Duration LONGEST = Duration.ofDays(1000);
+  private static final String TIME = "a time such as 500ms, 5s, 1m30s or 24h";
+  private static final Pattern PART = Pattern.compile("([0-9]{1,9})(ms|[smhd])");
+  private static final Pattern PARTS = Pattern.compile("(?:" + PART.pattern() + ")+");
+  private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,254}");
+  private static final Pattern SIZE = Pattern.compile("(?i)[0-9]{1,9}(?:b|kb?|mb?)?");
+  private static final Pattern GROUP = Pattern.compile("2(?:2[4-9]|3[0-9])\\..*|[fF]{2}.*:.*");
+
+  private static final Map<String, Duration> UNITS =
+      Map.of(
+          "ms", Duration.ofMillis(1),
+          "s", Duration.ofSeconds(1),
+          "m", Duration.ofMinutes(1),
+          "h", Duration.ofHours(1),
+          "d", Duration.ofDays(1));
+
+  private Values() {}
+
+  /** A name that may be part of a path or an address. */
+  static String word(String text) throws BadSetting {
+    if (!WORD.matcher(text).matches()) {
+      throw new BadSetting("must be made of letters, digits, '.', '_' and '-'", text);
+    }
+    return text;
+  }
+
+  /** The part of a node's name before the {@code @}. */
+  static String app(String text) throws BadSetting {
+    if (!text.matches("[A-Za-z0-9_-]{1,255}")) {
+      throw new BadSetting(
+          "must be the part of names before '@': letters, digits, '_' and '-'", text);
+    }
+    return text;
+  }
+
+  static String host(String text) throws BadSetting {
+    if (!HostName.isName(text)) {
+      throw new BadSetting("must be a host name", text);
+    }
+    return text;
+  }
+
+  /** The end of host names; a dot in front of it makes no difference. */
+  static String suffix(String text) throws BadSetting {
+    return text.isEmpty() ? text : host(text.startsWith(".") ? text.substring(1) : text);
+  }
+
+  static NodeName node(String text) throws BadSetting {
+    NodeName node;
+    try {
+      node = NodeName.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new BadSetting("is no name of a node: " + e.getMessage());
+    }
+    boolean isAddress = node.host().indexOf(':') >= 0;
+    if (!isAddress && HostName.canonical(node.host()).isEmpty()) {
+      throw new BadSetting("must have an IP address or a full host name after the '@'", text);
+    }
+    return node;
+  }
+
+  static Reading<Integer> number(int least, int most) {
+    return text -> {
+      boolean digits = text.matches("0|[1-9][0-9]{0,8}");
+      if (!digits || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
+        throw new BadSetting("must be a whole number from " + least + " to " + most, text);
+      }
+      return Integer.parseInt(text);
+    };
+  }
+
+  static int port(String text) throws BadSetting {
+    return number(1, HIGHEST_PORT).read(text);
+  }
+
+  static boolean onOff(String text) throws BadSetting {
+    boolean on = isOn(text);
+    if (!on && !isOff(text)) {
+      throw new BadSetting("must be on or off", text);
+    }
+    return on;
+  }
+
+  private static boolean isOn(String text) {
+    return text.equalsIgnoreCase("on") || text.equalsIgnoreCase("yes");
+  }
+
+  private static boolean isOff(String text) {
+    return text.equalsIgnoreCase("off") || text.equalsIgnoreCase("no");
+  }
+
+  /** A time that is at least this long. */
+  static Reading<Duration> time(Duration least) {
+    return text -> {
+      Duration time = time(text).orElseThrow(() -> new BadSetting("must be " + TIME, text));
+      if (time.compareTo(least) < 0) {
+        throw new BadSetting("must be at least " + least.toMillis() + "ms", text);
+      }
+      return time;
+    };
+  }
+
+  /** On, off or a time; zero for off. */
+  static Reading<Duration> timeOrSwitch(Duration on) {
+    return text -> {
+      if (isOn(text)) {
+        return on;
+      }
+      return isOff(text) || text.equals("0")
+          ? Duration.ZERO
+          : time(text).orElseThrow(() -> new BadSetting("must be on, off or " + TIME, text));
+    };
+  }
+
+  /** Sums up what stands before each unit; empty when there is more or less than that. */
+  private static Optional<Duration> time(String text) {
+    String lower = text.toLowerCase(Locale.ROOT);
+    if (!PARTS.matcher(lower).matches()) {
+      return Optional.empty();
+    }
+    Duration sum = Duration.ZERO;
+    Matcher parts = PART.matcher(lower);
+    while (parts.find()) {
+      Duration unit = UNITS.getOrDefault(parts.group(2), Duration.ZERO);
+      sum = sum.plus(unit.multipliedBy(Long.parseLong(parts.group(1))));
+    }
+    return Optional.of(sum).filter(time -> time.compareTo(LONGEST) <= 0);
+  }
+
+  /** One of the names of an enumeration, in any case. */
+  static <E extends Enum<E>> Reading<E> choice(E[] values) {
+    List<E> all = List.of(values);
+    return text ->
+        all.stream()
+            .filter(value -> value.name().equalsIgnoreCase(text))
+            .findFirst()
+            .orElseThrow(() -> new BadSetting("must be one of " + words(all), text));
+  }
+
+  private static String words(List<? extends Enum<?>> values) {
+    return values.stream()
+        .map(value -> value.name().toLowerCase(Locale.ROOT))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Values with commas or blanks between them. */
+  static <T> Reading<List<T>> list(Reading<T> one) {
+    return text -> {
+      List<T> all = new ArrayList<>();
+      for (String word : Arrays.asList(text.split("[,\\s]+"))) {
+        if (!word.isEmpty()) {
+          all.add(one.read(word));
+        }
+      }
+      return List.copyOf(all);
+    };
+  }
+
+  static String address(String text) throws BadSetting {
+    return IpLiteral.canonical(text)
+        .orElseThrow(() -> new BadSetting("must be a literal IPv4 or IPv6 address", text));
+  }
+
+  static String group(String text) throws BadSetting {
+    if (!GROUP.matcher(address(text)).matches()) {
+      throw new BadSetting("must be a multicast address: 224.0.0.0 to 239.255.255.255", text);
+    }
+    return address(text);
+  }
+
+  /** An amount of memory, of which nothing but its form matters. */
+  static String size(String text) throws BadSetting {
+    if (!SIZE.matcher(text).matches()) {
+      throw new BadSetting("must be a size such as 16KB", text);
+    }
+    return text;
+  }
+
+  /** The address of an HTTP server. A login in it is refused, and not repeated. */
+  static URI url(String text) throws BadSetting {
+    if (text.indexOf('@') >= 0) {
+      throw new BadSetting("must be addresses without a login in them");
+    }
+    String example = "must begin with https:// or http:// and a host";
+    try {
+      URI url = new URI(text);
+      boolean http = "http".equalsIgnoreCase(url.getScheme());
+      boolean isServer = http || "https".equalsIgnoreCase(url.getScheme());
+      if (!isServer || url.getHost() == null || url.getPort() > HIGHEST_PORT) {
+        throw new BadSetting(example, text);
+      }
+      return url;
+    } catch (URISyntaxException e) {
+      throw new BadSetting(example, text);
+    }
+  }
+
+  static Path path(String text) throws BadSetting {
+    try {
+      return Path.of(text);
+    } catch (InvalidPathException e) {
+      throw new BadSetting("must be a name that this system can open", text);
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.sentinelha.core.config.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Environment variables that say what directives about the cluster say: {@code SENTINEL_} and the
+ * directive's name in capitals, with two underscores for a dot and one for a dash. One that is
+ * empty says nothing; ends of lines behind a value, which many secrets are stored with, are no part
+ * of it.
+ *
+ * <p>The two that everybody needs may be written with single underscores too. Others may not:
+ * Kubernetes makes variables like {@code SENTINEL_CLUSTER_PORT} of the names of services.
+ */
+public final class Variables {
+
+  public static final Variables NONE = of(Map.of());
+
+  private static final String START = "SENTINEL_";
+  private static final char UNREADABLE = '\ufffd';
+
+  private final List<Setting> settings = new ArrayList<>();
+  private final Map<String, String> errors = new TreeMap<>();
+  private final Map<String, String> warnings = new TreeMap<>();
+
+  private Variables() {}
+
+  /**
+   * A variable that stands for a line.
+   *
+   * @param directive its name; perhaps of none that there is
+   */
+  public record Setting(String variable, String directive, String value) {
+
+    /** Never shows the value, which may be the secret. */
+    @Override
+    public String toString() {
+      return variable;
+    }
+  }
+
+  /** Finds them among all variables of a process. */
+  public static Variables of(Map<String, String> environment) {
+    Map<String, String> given = new TreeMap<>(environment);
+    given.replaceAll((name, value) -> value.replaceFirst("[\\r\\n]+$", ""));
+    given.values().removeIf(String::isEmpty);
+    Variables variables = new Variables();
+    Map<String, ClusterKey<?>> known = new HashMap<>();
+    for (ClusterKey<?> key : ClusterKeys.ALL) {
+      known.put(nameOf(key), key);
+      variables.withSingleUnderscores(key, given);
+    }
+    given.forEach(
+        (name, value) -> {
+          if (name.startsWith(START + "CLUSTER__") || name.startsWith(START + "NODE__")) {
+            ClusterKey<?> key = known.get(name);
+            variables.add(name, key == null ? directive(name) : key.name(), value);
+          }
+        });
+    return variables;
+  }
+
+  /**
+   * Whether a variable is meant for one supervisor alone, so that others which it starts must not
+   * get it.
+   */
+  public static boolean isPersonal(String name) {
+    return name.startsWith(START + "CLUSTER_") || name.startsWith(START + "NODE_");
+  }
+
+  /** The variable for a directive. */
+  static String nameOf(ClusterKey<?> key) {
+    String name = key.name().replace(".", "__").replace('-', '_');
+    return START + name.toUpperCase(Locale.ROOT);
+  }
+
+  private static String directive(String variable) {
+    String name = variable.substring(START.length()).toLowerCase(Locale.ROOT);
+    return name.replace("__", ".").replace('_', '-');
+  }
+
+  private void withSingleUnderscores(ClusterKey<?> key, Map<String, String> given) {
+    String name = nameOf(key);
+    String other = name.replace("__", "_");
+    String value = given.get(other);
+    if (value == null) {
+      return;
+    }
+    if (!key.is(ClusterKeys.NODE) && !key.is(ClusterKeys.SECRET)) {
+      warnings.put(other, "is not read: a dot is two underscores, " + name);
+    } else if (!given.containsKey(name)) {
+      add(other, key.name(), value);
+    } else if (!value.equals(given.get(name))) {
+      errors.put(other, "says something else than " + name + ": unset one of the two");
+    }
+  }
+
+  private void add(String variable, String directive, String value) {
+    if (value.indexOf(UNREADABLE) >= 0) {
+      errors.put(
+          variable,
+          "has characters that this process cannot read: start it with LC_ALL=C.UTF-8, or use"
+              + " plain ones");
+    }
+    settings.add(new Setting(variable, directive, value));
+  }
+
+  public List<Setting> settings() {
+    return List.copyOf(settings);
+  }
+
+  /** What is wrong, by variable, as the rest of a sentence about it. */
+  public Map<String, String> errors() {
+    return errors;
+  }
+
+  /** What is hardly meant, in the same form. */
+  public Map<String, String> warnings() {
+    return warnings;
+  }
+
+  /** Never shows values. */
+  @Override
+  public String toString() {
+    return settings.toString();
+  }
+}

@@ -1,0 +1,10 @@
+package io.sentinelha.core.engine;
+
+/**
+ * Why no failover of a primary begins by itself at present. Orders of operators are carried out all
+ * the same.
+ *
+ * @param until the moment at which that ends
+ * @param reason for people
+ */
+public record Restraint(long until, String reason) {}

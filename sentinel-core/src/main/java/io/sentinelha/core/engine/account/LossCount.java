@@ -1,0 +1,250 @@
+package io.sentinelha.core.engine.account;
+
+import io.sentinelha.core.engine.Account.Loss;
+import io.sentinelha.core.engine.Account.Loss.Source;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.Since;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Handover;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * How much of the former primary's stream of writes its successor lacks. Both ends are only known
+ * from reports: the fork of the streams from the successor's, the length of the former stream from
+ * the last report before the end, from another replica, or from the former primary itself. Only a
+ * report of one that takes no writes any more, in the same life of its process, tells the very end;
+ * every other one leaves open what came behind it.
+ *
+ * @param stream names the former primary's stream; empty when it never reported one
+ * @param length how far that stream is known to have come
+ * @param kept up to where the successor continues it
+ * @param isBack whether the former primary has reported again
+ * @param life what was last heard before the end; empty when the first release counts
+ * @param caughtUpAt the last moment from before which the successor was known to have everything,
+ *     by an earlier report than the last one
+ * @param isFinal whether nothing comes behind {@code length}
+ * @param endedAt when the former primary took no writes any more; -1 when that is not known
+ */
+record LossCount(
+    Endpoint former,
+    Endpoint successor,
+    Optional<String> stream,
+    OptionalLong length,
+    Source source,
+    long knownAt,
+    OptionalLong kept,
+    boolean isBack,
+    @Since(2) Optional<Life> life,
+    @Since(2) long caughtUpAt,
+    @Since(2) boolean isFinal,
+    @Since(2) long endedAt) {
+
+  /** What a server sends its replicas from time to time: PING. No write is as short. */
+  private static final long HEARTBEAT_BYTES = 14;
+
+  /** What is known at the moment at which a successor is known. */
+  static LossCount begin(WatchedPrimary primary, Endpoint successor, Lives lives, long now) {
+    DataNode former = primary.node();
+    Life life = lives.endedFor(primary, successor);
+    boolean isHeld = life.isHeld() && primary.handover instanceof Handover.Promoting;
+    long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
+    return of(primary, successor, life)
+        .heard(Optional.of(life), lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);
+  }
+
+  /** The same as the first release did it. */
+  static LossCount beginAsFirst(WatchedPrimary primary, Endpoint successor) {
+    return of(primary, successor, Life.of(primary.node()));
+  }
+
+  private static LossCount of(WatchedPrimary primary, Endpoint successor, Life life) {
+    LossCount count =
+        new LossCount(
+            primary.node().address,
+            successor,
+            life.stream(),
+            life.offset(),
+            life.stream().isPresent() ? Source.LAST_REPORT : Source.NOTHING,
+            life.at(),
+            OptionalLong.empty(),
+            false,
+            Optional.empty(),
+            Times.NEVER,
+            false,
+            Times.NEVER);
+    for (DataNode replica : primary.replicas()) {
+      if (replica.address.equals(successor)) {
+        count = count.withFork(replica);
+      } else if (count.isOf(replica)) {
+        count = count.atLeast(replica, Source.OTHER_REPLICA);
+      }
+    }
+    return count;
+  }
+
+  /**
+   * What a primary lacks that came back from a restart as its own successor.
+   *
+   * @param kept up to where it has what it had before; empty when that cannot be compared
+   */
+  static LossCount afterRestart(DataNode node, Life before, OptionalLong kept) {
+    return new LossCount(
+        node.address,
+        node.address,
+        before.stream(),
+        before.offset(),
+        before.stream().isPresent() ? Source.LAST_REPORT : Source.NOTHING,
+        before.at(),
+        kept,
+        false,
+        Optional.of(before),
+        Times.NEVER,
+        false,
+        node.infoAt);
+  }
+
+  LossCount reported(DataNode node) {
+    if (node.address.equals(successor)) {
+      return withFork(node);
+    }
+    if (!node.address.equals(former)) {
+      return life.isPresent() && isOf(node) ? atLeast(node, Source.OTHER_REPLICA) : this;
+    }
+    return life.isPresent() ? formerReported(node, life.get()) : formerReportedAsFirst(node);
+  }
+
+  private LossCount formerReported(DataNode node, Life before) {
+    OptionalLong told = toldLength(node);
+    LossCount more = told.isPresent() ? atLeast(node, told, Source.REPORT_AFTERWARDS) : this;
+    boolean isEnd =
+        told.isPresent()
+            && node.runId.equals(before.runId())
+            && (node.reportedRole == Role.REPLICA || node.isFenced());
+    long end = isEnd && !isFinal ? node.infoAt : endedAt;
+    return more.back().heard(life, caughtUpAt, isFinal || isEnd, end);
+  }
+
+  private LossCount formerReportedAsFirst(DataNode node) {
+    // As a replica it has the successor's stream, and its own length is gone.
+    boolean speaksOfItself = node.reportedRole == Role.PRIMARY && isOf(node);
+    return (speaksOfItself ? atLeast(node, Source.REPORT_AFTERWARDS) : this).back();
+  }
+
+  /** How far a node says that this stream goes: one that it holds, or that it went on from. */
+  private OptionalLong toldLength(DataNode node) {
+    if (isOf(node)) {
+      return OptionalLong.of(node.history.map(History::offset).orElse(0L));
+    }
+    return continuedFrom(node, stream);
+  }
+
+  /** Up to where a node has a stream that its own one continues. */
+  static OptionalLong continuedFrom(DataNode node, Optional<String> stream) {
+    Optional<History> history =
+        node.history.filter(h -> stream.filter(s -> s.equals(h.previousId())).isPresent());
+    // The first byte of the new stream is the one behind the last of the old.
+    return history.isPresent()
+        ? OptionalLong.of(Math.max(0, history.get().forkedAt() - 1))
+        : OptionalLong.empty();
+  }
+
+  private boolean isOf(DataNode node) {
+    return stream.isPresent() && node.history.map(History::id).equals(stream);
+  }
+
+  private LossCount atLeast(DataNode node, Source from) {
+    return atLeast(node, OptionalLong.of(node.history.map(History::offset).orElse(0L)), from);
+  }
+
+  private LossCount atLeast(DataNode node, OptionalLong offset, Source from) {
+    return length.isPresent() && offset.orElse(0) <= length.getAsLong()
+        ? this
+        : new LossCount(
+            former,
+            successor,
+            stream,
+            offset,
+            from,
+            node.infoAt,
+            kept,
+            isBack,
+            life,
+            caughtUpAt,
+            isFinal,
+            endedAt);
+  }
+
+  private LossCount withFork(DataNode node) {
+    OptionalLong fork = continuedFrom(node, stream);
+    return kept.isPresent() || fork.isEmpty()
+        ? this
+        : new LossCount(
+            former,
+            successor,
+            stream,
+            length,
+            source,
+            knownAt,
+            fork,
+            isBack,
+            life,
+            caughtUpAt,
+            isFinal,
+            endedAt);
+  }
+
+  private LossCount back() {
+    return new LossCount(
+        former,
+        successor,
+        stream,
+        length,
+        source,
+        knownAt,
+        kept,
+        true,
+        life,
+        caughtUpAt,
+        isFinal,
+        endedAt);
+  }
+
+  private LossCount heard(Optional<Life> before, long hadAllAt, boolean isAll, long end) {
+    return new LossCount(
+        former, successor, stream, length, source, knownAt, kept, isBack, before, hadAllAt, isAll,
+        end);
+  }
+
+  Loss loss() {
+    OptionalLong difference =
+        length.isPresent() && kept.isPresent()
+            ? OptionalLong.of(Math.max(0, length.getAsLong() - kept.getAsLong()))
+            : OptionalLong.empty();
+    if (life.isEmpty()) {
+      return new Loss(length, source, knownAt, kept, difference, false, Times.NEVER, Times.NEVER);
+    }
+    long lost = difference.orElse(0) == HEARTBEAT_BYTES ? 0 : difference.orElse(0);
+    boolean isExact = isFinal && difference.isPresent();
+    if (isExact && lost == 0) {
+      OptionalLong nothing = OptionalLong.of(0);
+      return new Loss(length, source, knownAt, kept, nothing, true, Times.NEVER, Times.NEVER);
+    }
+    // A difference of nothing says nothing as long as more may have come behind.
+    OptionalLong bytes = lost == 0 ? OptionalLong.empty() : OptionalLong.of(lost);
+    return new Loss(
+        length, source, knownAt, kept, bytes, isExact, missingFrom(life.get()), endedAt);
+  }
+
+  private long missingFrom(Life before) {
+    boolean hadAll =
+        kept.isPresent()
+            && before.offset().orElse(0) > 0
+            && kept.getAsLong() >= before.offset().getAsLong();
+    return hadAll ? before.askedAt() : caughtUpAt;
+  }
+}

@@ -1,0 +1,294 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Becoming the leader of one failover: standing, voting for oneself, counting. Nobody hears of a
+ * candidacy before the candidate's own vote is on disk.
+ */
+public final class Election {
+
+  /** A peer that is connected but does not answer for this long is not waited for. */
+  private static final long PATIENCE_MILLIS = 1_000;
+
+  private Election() {}
+
+  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    primary.isHeldBack &= primary.isObjectivelyDown();
+    if (primary.failover() == Failover.IDLE
+        && primary.isObjectivelyDown()
+        && !Restraints.holdBack(ctx, primary, agenda)) {
+      long timeout = primary.settings.failoverTimeoutMillis();
+      boolean hopeless =
+          primary.candidacy.lacksReplica(ctx.now, timeout, agenda)
+              && !Promotion.isPossible(ctx, primary);
+      if (!hopeless && ctx.mayLead() && isTime(ctx, primary, agenda)) {
+        stand(ctx, primary, false);
+      }
+    }
+    if (primary.failover() instanceof Electing electing) {
+      advance(ctx, primary, electing, agenda);
+      if (primary.failover() == Failover.IDLE) {
+        agenda.at(ctx.now); // The next candidacy has a moment of its own.
+      }
+    }
+  }
+
+  private static boolean isTime(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    return primary.candidacy.isTime(
+        ctx,
+        primary.settings.failoverTimeoutMillis(),
+        isLeaderDown(primary),
+        Turns.othersFirst(ctx, primary),
+        agenda);
+  }
+
+  private static boolean isLeaderDown(WatchedPrimary primary) {
+    Optional<String> leader = primary.candidacy.votedFor();
+    return leader.flatMap(primary::opinion).map(Opinion::isDown).orElse(false);
+  }
+
+  /**
+   * Begins a failover by standing for election in it.
+   *
+   * @param forced by an operator: no other vote is needed, unless it is a {@link Switchover}
+   */
+  static void stand(Context ctx, WatchedPrimary primary, boolean forced) {
+    List<Effect> words = new ArrayList<>();
+    boolean alone = forced && isAlone(primary);
+    Epoch epoch = epochToStandIn(ctx, primary, alone, words);
+    words.add(new Effect.Announce(Notices.primary(Level.WARNING, "+try-failover", primary)));
+    primary.candidacy.started();
+    primary.replicas().forEach(DataNode::wantInfo);
+    openBallot(ctx, primary, epoch, forced, ctx.now, words);
+    primary.observer.stood(epoch, forced);
+  }
+
+  /** Whether an operator's order is enough, so that nobody else need agree. */
+  private static boolean isAlone(WatchedPrimary primary) {
+    return primary.switchover.isEmpty() && !primary.settings.isLossless();
+  }
+
+  /**
+   * An election needs an epoch in which this supervisor has not voted for this primary. One that
+   * was begun for another election will do, be it somebody else's: votes are counted per primary,
+   * so one candidate at most has a majority. So hundreds of primaries that die together are elected
+   * for in one epoch, instead of each new epoch making the elections before it void. A forced
+   * failover never shares: it does not ask, so nothing keeps another from using the same epoch.
+   */
+  private static Epoch epochToStandIn(
+      Context ctx, WatchedPrimary primary, boolean forced, List<Effect> words) {
+    boolean unusedHere =
+        ctx.currentEpoch.isAfter(primary.votes.epoch())
+            && ctx.currentEpoch.isAfter(primary.configEpoch);
+    boolean isOver = ctx.electorate.filter(e -> !ctx.currentEpoch.isAfter(e.floor())).isPresent();
+    if (!forced && !isOver && unusedHere && ctx.currentEpoch.equals(ctx.electionEpoch)) {
+      return ctx.currentEpoch;
+    }
+    words.add(primary.adopt(ctx.currentEpoch.next()));
+    ctx.electionEpoch = forced ? ctx.electionEpoch : ctx.currentEpoch;
+    return ctx.currentEpoch;
+  }
+
+  private static void openBallot(
+      Context ctx,
+      WatchedPrimary primary,
+      Epoch epoch,
+      boolean forced,
+      long since,
+      List<Effect> words) {
+    long version = primary.vote(primary.votes.request(ctx.myId, epoch, ctx.currentEpoch));
+    words.add(new Effect.Announce(Notices.vote(primary, ctx.myId, epoch)));
+    Ballot ballot =
+        Ballot.open(epoch, primary.voters(), primary.settings.quorum()).with(ctx.myId, ctx.myId);
+    ctx.durability.whenSafe(version, words);
+    primary.enter(new Electing(epoch, forced, since, ballot, version, Times.NEVER));
+  }
+
+  private static void advance(
+      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+    if (!ctx.durability.isSafe(electing.ownVote())) {
+      giveUpAtDeadline(ctx, primary, electing, agenda);
+      return; // Woken again when the save is done.
+    }
+    if (electing.forced() && isAlone(primary)) {
+      win(ctx, primary, electing);
+      return;
+    }
+    if (!electing.forced() && !primary.isObjectivelyDown()) {
+      notElected(ctx, primary, "too few still agree that the primary is down");
+      return;
+    }
+    Optional<Restraint> restraint = Restraints.of(ctx, primary);
+    if (!electing.forced() && restraint.isPresent()) {
+      notElected(ctx, primary, "held back meanwhile: " + restraint.get().reason());
+      return;
+    }
+    if (ctx.currentEpoch.isAfter(electing.epoch()) && somebodyRefuses(ctx, primary)) {
+      standAgain(ctx, primary, electing);
+      return;
+    }
+    Electing asking = electing.asking() == Times.NEVER ? electing.askingSince(ctx.now) : electing;
+    primary.enter(asking);
+    settle(ctx, primary, asking, agenda);
+  }
+
+  /** Redis Sentinel votes in the newest epoch that it knows of only. */
+  private static boolean somebodyRefuses(Context ctx, WatchedPrimary primary) {
+    return ctx.release.isFirst() || primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
+  }
+
+  /**
+   * The group's epoch has moved past that of this election, so voters refuse it: the same candidacy
+   * goes on in a new epoch.
+   */
+  private static void standAgain(Context ctx, WatchedPrimary primary, Electing electing) {
+    List<Effect> words = new ArrayList<>();
+    Epoch epoch = epochToStandIn(ctx, primary, false, words);
+    openBallot(ctx, primary, epoch, electing.forced(), electing.since(), words);
+    primary.observer.stoodAgain(epoch);
+  }
+
+  private static void settle(
+      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+    Ballot ballot = electing.ballot().among(primary.voters());
+    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, primary, electing, agenda))) {
+      case WON -> win(ctx, primary, electing);
+      case LOST -> {
+        String winner = ballot.winner().orElseThrow();
+        giveUp(ctx, primary);
+        primary.observer.lostTo(winner);
+        Switchover.failed(ctx, primary, "another supervisor leads a failover");
+        primary.candidacy.leaveTo(winner, ctx.now);
+      }
+      case SPLIT -> {
+        notElected(ctx, primary, "the votes were split: " + count(ballot));
+        primary.candidacy.split(ctx, ballot.rank(ctx.myId));
+      }
+      case TOO_FEW -> {
+        notElected(ctx, primary, "too few votes came: " + count(ballot));
+        primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
+      }
+      case OPEN -> giveUpAtDeadline(ctx, primary, electing, agenda);
+    }
+  }
+
+  private static String count(Ballot ballot) {
+    return ballot.votes().size()
+        + " of "
+        + ballot.voters()
+        + " voted, "
+        + ballot.needed()
+        + " for one candidate needed";
+  }
+
+  /** How many votes may still come: those of peers that can be asked and have not answered yet. */
+  private static int expectedVotes(
+      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+    boolean isFirst = ctx.release.isFirst();
+    long patience = isFirst ? PATIENCE_MILLIS : ctx.storm.patience(PATIENCE_MILLIS);
+    if (agenda.due(ctx.now, electing.asking() + patience)) {
+      return 0;
+    }
+    int expected = 0;
+    for (Opinion opinion : primary.opinions()) {
+      boolean voted = electing.ballot().votes().containsKey(opinion.peer.runId);
+      if (!voted
+          && ctx.isVoter(opinion.peer.runId)
+          && opinion.peer.link.isOpen()
+          && !(isFirst && opinion.isDown())) {
+        expected++;
+      }
+    }
+    return expected;
+  }
+
+  private static void giveUpAtDeadline(
+      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+    long timeout =
+        Math.min(ctx.tuning.of(Period.ELECTION_TIMEOUT), primary.settings.failoverTimeoutMillis());
+    if (agenda.due(ctx.now, electing.since() + timeout)) {
+      boolean unsaved = !ctx.durability.isSafe(electing.ownVote());
+      notElected(
+          ctx,
+          primary,
+          unsaved
+              ? "the own vote could not be saved within " + timeout + " ms"
+              : "not decided within " + timeout + " ms: " + count(electing.ballot()));
+      primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
+    }
+  }
+
+  /** Others vote from now on: what was counted among those before is void. */
+  public static void votersChanged(Context ctx, WatchedPrimary primary) {
+    if (primary.failover() instanceof Electing) {
+      notElected(ctx, primary, "other supervisors vote from now on");
+    }
+    primary.touch();
+  }
+
+  private static void notElected(Context ctx, WatchedPrimary primary, String why) {
+    giveUp(ctx, primary);
+    primary.observer.aborted(why);
+    Switchover.failed(ctx, primary, why);
+  }
+
+  private static void giveUp(Context ctx, WatchedPrimary primary) {
+    ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-not-elected", primary));
+    primary.enter(Failover.IDLE);
+  }
+
+  private static void win(Context ctx, WatchedPrimary primary, Electing electing) {
+    ctx.announce(Notices.primary(Level.WARNING, "+elected-leader", primary));
+    primary.observer.elected();
+    if (ctx.crashAfterElection) {
+      ctx.emit(Effect.Exit.SIMULATED_CRASH);
+      return;
+    }
+    ctx.announce(Notices.primary(Level.WARNING, "+failover-state-select-slave", primary));
+    primary.enter(
+        new Failover.Selecting(electing.epoch(), electing.forced(), ctx.now, electing.since()));
+  }
+
+  /** A peer told us its vote. */
+  static void voteHeard(WatchedPrimary primary, String voter, String candidate, Epoch epoch) {
+    if (primary.failover() instanceof Electing electing && electing.epoch().equals(epoch)) {
+      // A voter that joined since the beginning counts, and raises the majority before it does.
+      Ballot ballot = electing.ballot().among(primary.voters());
+      primary.enter(electing.withBallot(ballot.with(voter, candidate)));
+    }
+  }
+
+  /**
+   * Another candidate got this supervisor's vote in a later epoch: the own candidacy is over,
+   * unless a replica has already been told to become the primary. That cannot be taken back, and
+   * finishing is better than leaving two half-made configurations.
+   */
+  static void supersededBy(Context ctx, WatchedPrimary primary, String candidate, Epoch later) {
+    boolean reversible =
+        primary.failover() instanceof Electing
+            || primary.failover() instanceof Failover.Selecting
+            || primary.failover() instanceof Failover.Ordering;
+    if (reversible) {
+      notElected(ctx, primary, "gave way to another candidate, in epoch " + later);
+    }
+    primary.candidacy.leaveTo(candidate, ctx.now);
+  }
+}

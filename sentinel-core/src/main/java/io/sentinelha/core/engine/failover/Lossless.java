@@ -1,0 +1,169 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Event.FenceAnswered;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Epoch;
+import java.util.List;
+
+/**
+ * Sees to it that whoever is promoted has every write that a primary has acknowledged when k of its
+ * N replicas had it. Before the replicas are compared, N−k+1 of them are cut off from the primary:
+ * one of these has the last acknowledged write, and the others are too few to confirm another.
+ *
+ * @see "docs/operating.md, What is lost when"
+ */
+public final class Lossless {
+
+  /** From the first order on. */
+  private static final long PATIENCE_MILLIS = 2_000;
+
+  private Lossless() {}
+
+  /**
+   * Cuts the replicas off, and returns whether one may be chosen now. An operator's order is
+   * carried out in any case, if late.
+   */
+  static boolean isReady(Context ctx, WatchedPrimary primary, Selecting selecting, Agenda agenda) {
+    if (!primary.settings.isLossless()) {
+      return true;
+    }
+    long epoch = selecting.epoch().value();
+    long since =
+        primary
+            .switchover
+            .map(order -> order.until() - order.millis() / 2)
+            .orElse(selecting.since());
+    boolean late = agenda.due(ctx.now, since + PATIENCE_MILLIS);
+    if (late && selecting.forced() && primary.switchover.isEmpty()) {
+      return true; // A switchover loses nothing, or does not take place.
+    }
+    if (late) {
+      Promotion.abort(
+          ctx,
+          primary,
+          "-failover-abort-unsafe",
+          "acknowledged writes may be missing: "
+              + cutOff(primary, epoch).size()
+              + " replicas could be cut off from the primary, "
+              + needed(primary)
+              + " are needed");
+      primary.candidacy.lackedReplica(ctx.now);
+      return false;
+    }
+    for (DataNode replica : primary.replicas()) {
+      if (!replica.isDown() && replica.link.canSend(1) && replica.cutOff.begin(epoch)) {
+        send(ctx, replica, epoch, true);
+      }
+    }
+    return cutOff(primary, epoch).size() >= needed(primary);
+  }
+
+  private static void send(Context ctx, DataNode replica, long epoch, boolean up) {
+    replica.link.send(
+        ctx, new Request.FenceReplica(epoch, up), replica.primary.settings.renamedCommands());
+  }
+
+  private static List<DataNode> cutOff(WatchedPrimary primary, long epoch) {
+    return primary.replicas().stream().filter(r -> r.cutOff.isIn(epoch)).toList();
+  }
+
+  /** How many must be cut off: all but k−1 of those that may have confirmed writes. */
+  private static long needed(WatchedPrimary primary) {
+    int confirming = primary.settings.enforcedGuard().syncReplicas();
+    long mayHave = primary.replicas().stream().filter(r -> mayHaveTheLast(primary, r)).count();
+    return Math.max(1, mayHave - confirming + 1);
+  }
+
+  /**
+   * Whether a replica may have a write that the others lack. Not if the primary's process has
+   * ended, the replica was gone already when it last reported, without it, and another has all that
+   * the primary had then. A primary that is only cut off may have met the replica again since.
+   */
+  private static boolean mayHaveTheLast(WatchedPrimary primary, DataNode replica) {
+    DataNode leading = primary.node();
+    boolean wasGone =
+        leading.link.isRefused()
+            && replica.isDown()
+            && replica.link.view().lastValidReply() < leading.infoAt
+            && !leading.attached.contains(replica.address);
+    return !wasGone
+        || leading.history.isEmpty()
+        || primary.replicas().stream()
+            .filter(other -> !other.isDown())
+            .noneMatch(other -> hasAllOf(leading.history.get(), other));
+  }
+
+  private static boolean hasAllOf(History reported, DataNode replica) {
+    return replica.offset >= reported.offset()
+        && replica.history.filter(h -> h.id().equals(reported.id())).isPresent();
+  }
+
+  /** Among whom to choose. */
+  static List<DataNode> candidates(WatchedPrimary primary, Selecting selecting) {
+    List<DataNode> safe = cutOff(primary, selecting.epoch().value());
+    return !primary.settings.isLossless() || safe.size() < needed(primary)
+        ? List.copyOf(primary.replicas())
+        : safe;
+  }
+
+  /** Whether the best one that is fit lacks something that another one has. */
+  static boolean isBehind(
+      WatchedPrimary primary, DataNode best, List<DataNode> candidates, Circumstances c) {
+    return primary.settings.isLossless()
+        && candidates.stream().anyMatch(other -> other != best && hasMore(other, best, c));
+  }
+
+  private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
+    int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
+    return doubt < 0 || (doubt == 0 && other.offset > best.offset);
+  }
+
+  /** An operator wanted a failover that may lose acknowledged writes. */
+  static void warn(Context ctx, WatchedPrimary primary, Selecting selecting, DataNode chosen) {
+    int safe = cutOff(primary, selecting.epoch().value()).size();
+    if (primary.settings.isLossless() && safe < needed(primary)) {
+      String figures = " cut-off " + safe + "/" + needed(primary);
+      ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", primary, chosen, figures));
+    }
+  }
+
+  /** Whether enough replicas can be reached to try. */
+  static boolean isPossible(WatchedPrimary primary) {
+    return !primary.settings.isLossless()
+        || primary.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).count()
+            >= needed(primary);
+  }
+
+  /** A replica answered. */
+  public static void answered(Context ctx, DataNode replica, FenceAnswered answer) {
+    switch (answer.outcome()) {
+      case FENCED -> {
+        replica.cutOff.confirmed();
+        replica.cutOff.takeReport(answer.epoch(), ctx.now);
+        replica.offset = answer.offset();
+        replica.wantInfo();
+      }
+      case UNKNOWN -> { // The best that can be had there is a fresh report.
+        replica.cutOff.confirmed();
+        replica.wantInfo();
+      }
+      case STALE -> {
+        Epoch theirs = new Epoch(answer.epoch());
+        if (theirs.isAfter(ctx.currentEpoch)) {
+          ctx.durability.whenSafe(ctx.durability.change(), List.of(replica.primary.adopt(theirs)));
+        }
+      }
+      case FOLLOWS, REFUSED -> {}
+    }
+    replica.primary.touch();
+  }
+}

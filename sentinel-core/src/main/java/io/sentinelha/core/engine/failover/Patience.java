@@ -1,0 +1,83 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Optional;
+
+/** What a leader waits for before it chooses a replica, and for how long. */
+final class Patience {
+
+  /** How long a report of each replica, newer than the election, is waited for. */
+  private static final long FRESH_REPORT_MILLIS = 100;
+
+  /** How long replicas on a busy machine may need for what the primary wrote before its end. */
+  private static final long READ_ON_MILLIS = 500;
+
+  /**
+   * Where a replica is chosen by what it has on disk, others that come back may have more. Servers
+   * that died together are started again within some seconds; reading the data may take longer.
+   */
+  private static final long OTHERS_RETURN_MILLIS = 5_000;
+
+  private static final long PATIENCES_WITH_LOADING_REPLICAS = 10;
+
+  private Patience() {}
+
+  /** Whether the replicas that are there will soon tell more. */
+  static boolean isWorthwhile(
+      WatchedPrimary primary, Selecting selecting, Circumstances circumstances, Agenda agenda) {
+    long now = circumstances.now();
+    boolean mayWait = !agenda.due(now, selecting.since() + FRESH_REPORT_MILLIS);
+    if (mayWait && reportsAreMissing(primary, selecting.began(), circumstances)) {
+      return true;
+    }
+    boolean mayReadOn = !agenda.due(now, selecting.since() + READ_ON_MILLIS);
+    return mayReadOn && circumstances.primaryGone() && someoneReadsOn(primary, circumstances);
+  }
+
+  /** Whether others that come back may have more than the best of those that are there. */
+  static boolean othersMayHaveMore(
+      Context ctx, WatchedPrimary primary, DataNode best, Selecting selecting, Agenda agenda) {
+    if (!ReplicaSelection.wasNeverSynced(best)) {
+      return false;
+    }
+    long since = best.upSince == Times.NEVER ? selecting.since() : best.upSince;
+    long patience = PATIENCES_WITH_LOADING_REPLICAS * primary.settings.downAfterMillis();
+    for (DataNode other : primary.replicas()) {
+      if (other == best || other.priority == 0) {
+        continue;
+      }
+      boolean isBack = other.link.isOpen() && other.infoAt > other.lastDownAt;
+      long wait = !isBack ? OTHERS_RETURN_MILLIS : other.isLoading ? patience : 0;
+      if (wait > 0 && !agenda.due(ctx.now, since + wait)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether a replica takes a primary that is gone for connected: it has yet to read the last of
+   * what that wrote, and who has most of it is not known.
+   */
+  private static boolean someoneReadsOn(WatchedPrimary primary, Circumstances circumstances) {
+    Optional<Endpoint> gone = Optional.of(primary.node().address);
+    return primary.replicas().stream()
+        .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
+        .anyMatch(r -> r.replicationUp && r.follows.equals(gone));
+  }
+
+  /** Whether a replica that could be chosen has not reported since the failover began. */
+  private static boolean reportsAreMissing(
+      WatchedPrimary primary, long since, Circumstances circumstances) {
+    return primary.replicas().stream()
+        .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
+        .anyMatch(r -> r.infoAt < since);
+  }
+}

@@ -1,0 +1,216 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Handover;
+import io.sentinelha.core.engine.model.Handover.CatchingUp;
+import io.sentinelha.core.engine.model.Handover.Pausing;
+import io.sentinelha.core.engine.model.Handover.Promoting;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Optional;
+
+/** Takes a failover that an operator orders through the stages of its {@link Handover}. */
+public final class PlannedFailover {
+
+  /**
+   * A server that takes no writes takes no hellos of other supervisors either, and whatever they
+   * say behind one waits. That must be over before they find it silent.
+   */
+  private static final long SHORTEST_PAUSE_MILLIS = 1_000;
+
+  private static final long LONGEST_PAUSE_MILLIS = 10_000;
+
+  /** A primary that does not answer for so long is failed over without a pause. */
+  private static final long PATIENCE_MILLIS = 300;
+
+  private PlannedFailover() {}
+
+  private static long pauseMillis(WatchedPrimary primary) {
+    long patience = primary.settings.downAfterMillis();
+    return Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, patience));
+  }
+
+  private static void pause(Context ctx, WatchedPrimary primary, DataNode node, long millis) {
+    if (node.link.canSend(1)) {
+      node.link.send(
+          ctx, new Request.PauseWrites(millis, false), primary.settings.renamedCommands());
+    }
+  }
+
+  /** An operator ordered a failover, which takes place whether the primary can pause or not. */
+  public static void attempt(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    if (primary.settings.failsOverAtOnce() || node.link.isSilent() || !node.link.canSend(1)) {
+      Election.stand(ctx, primary, true);
+      return;
+    }
+    primary.handover = new Pausing(node, 0, ctx.now);
+    pause(ctx, primary, node, pauseMillis(primary));
+  }
+
+  /** An operator ordered it, and nothing speaks against a failover. */
+  public static void begin(Context ctx, WatchedPrimary primary, long requestId) {
+    DataNode node = primary.node();
+    if (primary.isDown() || !node.link.canSend(1)) {
+      refuse(ctx, primary, requestId, "it cannot be reached");
+      return;
+    }
+    primary.handover = new Pausing(node, requestId, ctx.now);
+    pause(ctx, primary, node, pauseMillis(primary));
+  }
+
+  /**
+   * Whether the primary takes no writes and the replica of a {@link Switchover} has all of them;
+   * the first call has the primary pause.
+   */
+  static boolean isComplete(Context ctx, WatchedPrimary primary) {
+    if (primary.handover == Handover.NONE) {
+      primary.handover = new Pausing(primary.node(), 0, ctx.now);
+      pause(ctx, primary, primary.node(), pauseMillis(primary));
+    }
+    return primary.handover instanceof Promoting;
+  }
+
+  private static void refuse(Context ctx, WatchedPrimary primary, long requestId, String why) {
+    primary.handover = Handover.NONE;
+    if (primary.switchover.isPresent()) {
+      abort(ctx, primary, "the master cannot pause writes: " + why);
+      return;
+    }
+    if (requestId == 0) {
+      if (primary.activeFailover().isEmpty()) {
+        Election.stand(ctx, primary, true);
+        primary.touch();
+      }
+      return;
+    }
+    ctx.answer(requestId, new Reply.Refused("NOGOODPRIMARY Primary cannot pause writes: " + why));
+  }
+
+  private static void abort(Context ctx, WatchedPrimary primary, String why) {
+    if (primary.failover() instanceof Selecting) {
+      Promotion.abort(ctx, primary, "-failover-abort-master-timeout", why);
+      primary.touch();
+    }
+  }
+
+  /** A node answered a request to pause, or to go on. */
+  public static void answered(Context ctx, DataNode node, Optional<String> error) {
+    WatchedPrimary primary = node.primary;
+    if (!(primary.handover instanceof Pausing pausing) || pausing.from() != node) {
+      return;
+    }
+    if (error.isPresent()) {
+      refuse(ctx, primary, pausing.requestId(), error.get());
+      return;
+    }
+    boolean must = pausing.requestId() != 0 || primary.switchover.isPresent();
+    primary.handover = new CatchingUp(node, pausing.since(), -1, must);
+    if (pausing.requestId() != 0) {
+      ctx.answer(pausing.requestId(), Reply.OK);
+    }
+    primary.nodes().forEach(DataNode::wantInfo);
+    primary.touch();
+  }
+
+  /** A node reported. What the primary says now was asked behind the pause: no write follows. */
+  public static void reported(DataNode node) {
+    if (node.primary.handover instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
+      node.history.ifPresent(
+          own -> node.primary.handover = new CatchingUp(node, c.since(), own.offset(), c.must()));
+    }
+  }
+
+  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    if (primary.handover instanceof Pausing pausing) {
+      long patience = pausing.requestId() == 0 ? PATIENCE_MILLIS : pauseMillis(primary);
+      boolean late = agenda.due(ctx.now, pausing.since() + patience);
+      if (late || !pausing.from().link.isOpen()) {
+        end(ctx, primary, pausing.from()); // It may have heard all the same.
+        refuse(ctx, primary, pausing.requestId(), "it does not answer");
+      }
+    } else if (primary.handover instanceof CatchingUp waiting) {
+      catchUp(ctx, primary, waiting, agenda);
+    } else if (primary.handover instanceof Promoting promoting) {
+      hold(ctx, primary, promoting, agenda);
+    }
+  }
+
+  private static void catchUp(
+      Context ctx, WatchedPrimary primary, CatchingUp waiting, Agenda agenda) {
+    boolean late = agenda.due(ctx.now, waiting.since() + pauseMillis(primary) / 2);
+    boolean undisturbed =
+        waiting.from() == primary.node()
+            && waiting.from().link.isOpen()
+            && (primary.activeFailover().isEmpty() || primary.failover() instanceof Selecting);
+    boolean isComplete = waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
+    if (undisturbed && (isComplete || (late && !waiting.must()))) {
+      // The pause begins anew: it must last until the former primary follows.
+      primary.handover = new Promoting(waiting.from(), ctx.now);
+      pause(ctx, primary, waiting.from(), pauseMillis(primary));
+      if (primary.switchover.isEmpty()) {
+        Election.stand(ctx, primary, true);
+      }
+    } else if (late || !undisturbed) {
+      end(ctx, primary, waiting.from());
+      if (primary.switchover.isPresent()) {
+        abort(ctx, primary, "the replica did not get all writes in time");
+      } else if (waiting.must()) {
+        ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-master-timeout", primary));
+      } else if (primary.activeFailover().isEmpty()) {
+        Election.stand(ctx, primary, true);
+      }
+    }
+  }
+
+  private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
+    Optional<String> stream = primary.node().history.map(History::id);
+    return Switchover.target(ctx, primary)
+        .filter(best -> best.history.map(History::id).equals(stream) && best.offset >= goal)
+        .isPresent();
+  }
+
+  /** Renews the pause until the failover has come to the former primary, or to nothing. */
+  private static void hold(
+      Context ctx, WatchedPrimary primary, Promoting promoting, Agenda agenda) {
+    boolean follows = primary.failover() instanceof Reconfiguring r && r.fenced();
+    if (follows || primary.activeFailover().isEmpty()) {
+      end(ctx, primary, promoting.from());
+    } else if (agenda.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
+      primary.handover = new Promoting(promoting.from(), ctx.now);
+      pause(ctx, primary, promoting.from(), pauseMillis(primary));
+    }
+  }
+
+  /** Writes go on, whatever they were waiting for. */
+  static void stop(Context ctx, WatchedPrimary primary) {
+    if (primary.handover instanceof Pausing pausing) {
+      end(ctx, primary, pausing.from());
+    } else if (primary.handover instanceof CatchingUp waiting) {
+      end(ctx, primary, waiting.from());
+    } else if (primary.handover instanceof Promoting promoting) {
+      end(ctx, primary, promoting.from());
+    }
+  }
+
+  private static void end(Context ctx, WatchedPrimary primary, DataNode from) {
+    primary.handover = Handover.NONE;
+    pause(ctx, primary, from, 0);
+  }
+
+  /** The primary is not watched any more: whoever waits is told. */
+  public static void cancel(Context ctx, WatchedPrimary primary) {
+    Switchover.failed(ctx, primary, "it is not watched any more");
+    if (primary.handover instanceof Pausing pausing && pausing.requestId() != 0) {
+      refuse(ctx, primary, pausing.requestId(), "it is not watched any more");
+    }
+  }
+}

@@ -1,0 +1,319 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Account.Verdict;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.History.Kinship;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.model.DataNode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Chooses the replica to promote. A replica must be reachable and lately heard; among those, one
+ * that certainly holds this primary's data goes before one that may not, then the operator's
+ * priority decides (lower first), then who holds more, then the smaller run id; the operator may
+ * want these two the other way round.
+ *
+ * <p>Offsets say who holds more only within one stream of writes, which is why the lineage is
+ * looked at first. A replica that was never synchronised and is of another lineage holds nothing of
+ * this primary: promoting it would make everybody else throw their data away, so it is never
+ * chosen. One that came back with older data may take over only from a primary that has nothing
+ * newer to come back with: whose process is gone, or that has been silent for long.
+ *
+ * @see "Redis Sentinel's rules: sentinelSelectSlave; the lineage is this engine's addition"
+ */
+public final class ReplicaSelection {
+
+  private static final long RECENT_PINGS = 5;
+  private static final long RECENT_INFOS = 3;
+  private static final long PATIENCES_WITHOUT_LINK = 10;
+
+  /** A silent primary is taken for one that hangs, and still has its data, for so long. */
+  private static final long PATIENCES_WITH_A_SILENT_PRIMARY = 10;
+
+  /** Why a replica cannot be promoted. */
+  enum Exclusion {
+    DOWN("subjectively down"),
+    DISCONNECTED("no connection to it"),
+    SILENT("no valid answer lately"),
+    PRIORITY_ZERO("priority 0: never to be promoted"),
+    LOADING("reading its data from disk"),
+    IN_CLUSTER("in cluster mode, where no server can be told whom to follow"),
+    INFO_TOO_OLD("its last report is too old"),
+    LINK_DOWN_TOO_LONG("without its primary for too long"),
+    FOREIGN_DATA("never synchronised, and its data is not this primary's"),
+    NO_DATA("came back without data, and the primary had some"),
+    OLDER_DATA("came back with older data, and the primary may still have its own");
+
+    private final String text;
+
+    Exclusion(String text) {
+      this.text = text;
+    }
+
+    String text() {
+      return text;
+    }
+  }
+
+  /**
+   * What the choice depends on, besides the replicas.
+   *
+   * @param primaryDown whether the primary is subjectively down
+   * @param primaryDownMillis for how long; 0 when it is not
+   * @param lineage the primary's data as last seen; empty when it was never seen
+   * @param primaryHadKeys whether it held anything then
+   * @param primaryGone whether its process is known to have ended
+   * @param otherwise how far the replica is that would be chosen if none had been restarted lately;
+   *     {@link Long#MAX_VALUE} for none
+   * @param continued the histories that some replica's own goes on from: who still stands in one of
+   *     them has missed what came after
+   * @param offsetFirst whether who has more goes before who has the smaller priority
+   */
+  public record Circumstances(
+      long now,
+      boolean primaryDown,
+      long primaryDownMillis,
+      long downAfterMillis,
+      long pingPeriod,
+      long infoPeriod,
+      Optional<History> lineage,
+      boolean primaryHadKeys,
+      boolean primaryGone,
+      long otherwise,
+      Set<String> continued,
+      boolean offsetFirst) {
+
+    /** The same, with a choice among the others in view. */
+    Circumstances with(Optional<DataNode> other) {
+      return new Circumstances(
+          now,
+          primaryDown,
+          primaryDownMillis,
+          downAfterMillis,
+          pingPeriod,
+          infoPeriod,
+          lineage,
+          primaryHadKeys,
+          primaryGone,
+          other.map(o -> o.offset).orElse(Long.MAX_VALUE),
+          continued,
+          offsetFirst);
+    }
+
+    /** Whether the primary may come back with all that it had, because it only hangs. */
+    boolean primaryMayHang() {
+      return !primaryGone && primaryDownMillis <= PATIENCES_WITH_A_SILENT_PRIMARY * downAfterMillis;
+    }
+  }
+
+  private ReplicaSelection() {}
+
+  /**
+   * What a choice came to.
+   *
+   * @param best empty when no replica is fit
+   * @param verdicts one for each replica, the best ones first
+   */
+  record Choice(Optional<DataNode> best, List<Verdict> verdicts) {}
+
+  /** The best of those that are fit; empty when none is. */
+  public static Optional<DataNode> select(List<DataNode> replicas, Circumstances c) {
+    return replicas.stream().filter(replica -> exclusion(replica, c).isEmpty()).min(order(c));
+  }
+
+  /** The best of those that are fit, and for each replica why it is that one or is not. */
+  static Choice choose(List<DataNode> replicas, Circumstances c) {
+    return new Choice(select(replicas, c), Verdicts.of(replicas, c));
+  }
+
+  public static boolean isFit(DataNode replica, Circumstances c) {
+    return exclusion(replica, c).isEmpty();
+  }
+
+  /** Why a replica is out of the question; empty when it is fit. */
+  static Optional<Exclusion> exclusion(DataNode replica, Circumstances c) {
+    if (replica.isDown()) {
+      return Optional.of(Exclusion.DOWN);
+    }
+    LinkView link = replica.link.view();
+    if (!link.connected()) {
+      return Optional.of(Exclusion.DISCONNECTED);
+    }
+    if (c.now - link.lastValidReply() > longestSilence(c)) {
+      return Optional.of(Exclusion.SILENT);
+    }
+    if (replica.priority == 0) {
+      return Optional.of(Exclusion.PRIORITY_ZERO);
+    }
+    if (replica.isLoading) {
+      return Optional.of(Exclusion.LOADING);
+    }
+    if (replica.isInCluster) {
+      return Optional.of(Exclusion.IN_CLUSTER);
+    }
+    if (!replica.hasInfoSince(c.now, oldestInfo(c))) {
+      return Optional.of(Exclusion.INFO_TOO_OLD);
+    }
+    if (replica.linkDownMillis > longestWithoutLink(c)) {
+      return Optional.of(Exclusion.LINK_DOWN_TOO_LONG);
+    }
+    return unfitData(replica, c);
+  }
+
+  private static Optional<Exclusion> unfitData(DataNode replica, Circumstances c) {
+    Optional<Kinship> kinship = kinship(replica, c);
+    boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
+    boolean empty = replica.keys.equals(OptionalLong.of(0));
+    if (foreign && wasNeverSynced(replica) && !mayHaveForgotten(replica)) {
+      return Optional.of(Exclusion.FOREIGN_DATA);
+    }
+    if (foreign && empty && c.primaryHadKeys && !isLinkedLately(replica)) {
+      return Optional.of(Exclusion.NO_DATA);
+    }
+    return c.primaryMayHang() && isOlder(replica, kinship, c)
+        ? Optional.of(Exclusion.OLDER_DATA)
+        : Optional.empty();
+  }
+
+  /** Whether a replica has data of the time before the primary's, or before its own restart. */
+  private static boolean isOlder(DataNode replica, Optional<Kinship> kinship, Circumstances c) {
+    if (kinship.isEmpty()) {
+      return false;
+    }
+    if (!replica.recovery.isOver() && replica.offset < c.otherwise) {
+      return true;
+    }
+    return switch (kinship.get()) {
+      case SAME ->
+          wasNeverSynced(replica) && replica.offset < c.lineage.map(History::offset).orElse(0L);
+      case PRIOR -> true;
+      case FOREIGN ->
+          (!isLinkedLately(replica) && !continues(replica, c)) || isOutdated(replica, c);
+    };
+  }
+
+  /** A replica that has lost this primary, but not since its own start. */
+  static boolean isLinkedLately(DataNode replica) {
+    return replica.reportedRole == Role.REPLICA
+        && !wasNeverSynced(replica)
+        && replica.follows.equals(Optional.of(replica.primary.node().address));
+  }
+
+  /** Whether another replica has followed further from where this one stopped. */
+  private static boolean isOutdated(DataNode replica, Circumstances c) {
+    return replica.history.map(h -> c.continued.contains(h.id())).orElse(false);
+  }
+
+  /** Whether somebody has made it a primary in this one's place already. */
+  private static boolean continues(DataNode replica, Circumstances c) {
+    return c.lineage
+        .flatMap(l -> replica.history.map(h -> h.previousId().equals(l.id())))
+        .orElse(false);
+  }
+
+  /**
+   * Whether a replica that used to follow this primary has started from a file that does not say
+   * whose data are in it, as the append-only file of redis-server.
+   */
+  private static boolean mayHaveForgotten(DataNode replica) {
+    boolean unnamed = replica.history.map(h -> h.offset() == 0 && h.forkedAt() < 0).orElse(false);
+    return replica.hasFollowed && unnamed && replica.keys.orElse(0) > 0;
+  }
+
+  static long longestSilence(Circumstances c) {
+    return RECENT_PINGS * c.pingPeriod;
+  }
+
+  static long oldestInfo(Circumstances c) {
+    return c.primaryDown ? RECENT_PINGS * c.pingPeriod : RECENT_INFOS * c.infoPeriod;
+  }
+
+  static long longestWithoutLink(Circumstances c) {
+    return c.primaryDownMillis + PATIENCES_WITHOUT_LINK * c.downAfterMillis;
+  }
+
+  /** What one replica may be better in than another, the weightiest first. */
+  enum Criterion {
+    LINEAGE,
+    PRIORITY,
+    OFFSET,
+    RUN_ID,
+    ADDRESS;
+
+    private Comparator<DataNode> comparator(Circumstances c) {
+      return switch (this) {
+        case LINEAGE -> Comparator.comparingInt(replica -> doubt(replica, c));
+        case PRIORITY -> Comparator.comparingInt(replica -> replica.priority);
+        case OFFSET -> Comparator.<DataNode>comparingLong(replica -> replica.offset).reversed();
+        case RUN_ID ->
+            Comparator.<DataNode, Boolean>comparing(replica -> replica.runId.isEmpty())
+                .thenComparing(replica -> replica.runId.toLowerCase(Locale.ROOT));
+        case ADDRESS -> Comparator.comparing(replica -> replica.address.toString());
+      };
+    }
+  }
+
+  private static List<Criterion> criteria(Circumstances c) {
+    List<Criterion> all = new ArrayList<>(List.of(Criterion.values()));
+    if (c.offsetFirst) {
+      Collections.swap(all, all.indexOf(Criterion.PRIORITY), all.indexOf(Criterion.OFFSET));
+    }
+    return all;
+  }
+
+  static Comparator<DataNode> order(Circumstances c) {
+    return criteria(c).stream()
+        .map(criterion -> criterion.comparator(c))
+        .reduce(Comparator::thenComparing)
+        .orElseThrow();
+  }
+
+  /** What decides between two fit replicas. */
+  static Criterion decisive(DataNode better, DataNode other, Circumstances c) {
+    return criteria(c).stream()
+        .filter(criterion -> criterion.comparator(c).compare(better, other) != 0)
+        .findFirst()
+        .orElse(Criterion.ADDRESS);
+  }
+
+  /**
+   * How doubtful it is that the replica holds the primary's data; 0 is certain, and below that is
+   * one which holds data that the primary itself has lost.
+   */
+  static int doubt(DataNode replica, Circumstances c) {
+    if (replica.keepsMore) {
+      return -1;
+    }
+    int doubt = doubtOfLineage(replica, c);
+    return replica.isIncomplete ? Math.max(2, doubt) : doubt;
+  }
+
+  private static int doubtOfLineage(DataNode replica, Circumstances c) {
+    Optional<Kinship> kinship = kinship(replica, c);
+    if (kinship.isEmpty()) {
+      return wasNeverSynced(replica) ? 3 : 0; // Nothing to compare with: only the link speaks.
+    }
+    return switch (kinship.get()) {
+      case SAME -> wasNeverSynced(replica) && !c.offsetFirst ? 1 : 0; // Its offset tells.
+      case PRIOR -> 2;
+      case FOREIGN -> 3;
+    };
+  }
+
+  static Optional<Kinship> kinship(DataNode replica, Circumstances c) {
+    return c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));
+  }
+
+  /** A replica reports -1 seconds without its primary when it had none since it started. */
+  static boolean wasNeverSynced(DataNode replica) {
+    return replica.linkDownMillis < 0;
+  }
+}

@@ -1,0 +1,163 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.Failover.Ordering;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.SwitchoverOrder;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A failover of a healthy primary. Its leader is elected like any other, so that no two can take
+ * place at once; then writes pause, the replica gets all of them, and it is promoted. Until that
+ * order is given, whatever goes wrong ends with the old primary taking writes again.
+ */
+public final class Switchover {
+
+  /** How long it may take when a primary asks for it that is about to stop. */
+  private static final long RELIEF_MILLIS = 5_000;
+
+  private Switchover() {}
+
+  /** An operator wants one; nothing else is going on. */
+  public static void begin(Context ctx, WatchedPrimary primary, Event.Switchover order) {
+    Optional<Endpoint> to = order.to().map(primary::known);
+    Optional<String> objection = objection(ctx, primary, to);
+    if (objection.isPresent()) {
+      ctx.answer(order.requestId(), new Reply.Refused(objection.get()));
+      return;
+    }
+    String wanted = to.map(t -> " to " + Notices.words(ctx.spoken(t))).orElse("");
+    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted);
+  }
+
+  /** The primary itself wants one, because it is about to stop; nothing else is going on. */
+  public static void relieve(Context ctx, WatchedPrimary primary) {
+    Optional<String> objection =
+        primary.pause.isActive(ctx.now)
+            ? Optional.of("failovers are paused, so it is to stay the master")
+            : objection(ctx, primary, Optional.empty());
+    if (objection.isPresent()) {
+      aborted(ctx, primary, objection.get());
+      return;
+    }
+    primary.node().hello.want(); // It asks the next one unless it hears of this one.
+    begin(ctx, primary, 0, Optional.empty(), RELIEF_MILLIS, " reason=\"the master is stopping\"");
+  }
+
+  private static void begin(
+      Context ctx,
+      WatchedPrimary primary,
+      long requestId,
+      Optional<Endpoint> to,
+      long millis,
+      String words) {
+    primary.switchover = Optional.of(new SwitchoverOrder(requestId, to, ctx.now + millis, millis));
+    ctx.announce(Notices.primary(Level.WARNING, "+switchover", primary, words));
+    Election.stand(ctx, primary, true);
+    primary.touch();
+  }
+
+  private static Optional<String> objection(
+      Context ctx, WatchedPrimary primary, Optional<Endpoint> to) {
+    if (ctx.tilt.isActive()) {
+      return Optional.of("TILT This supervisor does not trust its clock now: ask another one");
+    }
+    if (primary.isDown() || !primary.node().link.canSend(1)) {
+      return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
+    }
+    Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    if (to.isEmpty()) {
+      return ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances).isPresent()
+          ? Optional.empty()
+          : Optional.of("NOGOODSLAVE No suitable replica to promote");
+    }
+    Optional<DataNode> wanted = primary.replica(to.get());
+    if (wanted.isEmpty()) {
+      return Optional.of("NOGOODSLAVE " + to.get() + " is no replica of this master");
+    }
+    return ReplicaSelection.exclusion(wanted.get(), circumstances)
+        .map(Exclusion::text)
+        .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
+  }
+
+  /** The replica that is to be promoted; the best one unless one was asked for. */
+  static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
+    Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    Optional<Endpoint> to = primary.switchover.flatMap(SwitchoverOrder::to);
+    return to.isEmpty()
+        ? ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances)
+        : to.flatMap(primary::replica).filter(r -> ReplicaSelection.isFit(r, circumstances));
+  }
+
+  /** Tells whoever waits, and sees to it that writes go on in time. */
+  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    if (primary.switchover.isEmpty()) {
+      return;
+    }
+    SwitchoverOrder order = primary.switchover.get();
+    Failover stage = primary.failover();
+    if (stage == Failover.IDLE) {
+      failed(ctx, primary, "another failover or a reset came first");
+    } else if (stage instanceof Reconfiguring r && r.fenced() && order.requestId() != 0) {
+      ctx.answer(order.requestId(), Reply.OK);
+      primary.switchover = Optional.of(order.answered());
+    } else if (mayGoBack(stage) && agenda.due(ctx.now, order.until())) {
+      Promotion.abort(
+          ctx,
+          primary,
+          "-failover-abort-master-timeout",
+          stage instanceof Electing
+              ? "no majority agreed in time"
+              : "the replica did not get all writes in time");
+    }
+  }
+
+  /** It took place. With few replicas that may come before whoever waits was told. */
+  static void ended(Context ctx, WatchedPrimary primary) {
+    long requestId = primary.switchover.map(SwitchoverOrder::requestId).orElse(0L);
+    if (requestId != 0) {
+      ctx.answer(requestId, Reply.OK);
+    }
+    primary.switchover = Optional.empty();
+  }
+
+  private static boolean mayGoBack(Failover stage) {
+    return stage instanceof Electing || stage instanceof Selecting || stage instanceof Ordering;
+  }
+
+  /** It will not take place: writes go on where they were. */
+  static void failed(Context ctx, WatchedPrimary primary, String why) {
+    if (primary.switchover.isPresent()) {
+      long requestId = primary.switchover.get().requestId();
+      boolean isAffirmation = Affirmation.isMeant(primary);
+      primary.switchover = Optional.empty();
+      PlannedFailover.stop(ctx, primary);
+      primary.candidacy.crisisOver(); // If the primary dies now, nothing keeps this one waiting.
+      if (requestId != 0) {
+        ctx.answer(requestId, new Reply.Refused("ABORTED " + why + "; writes go on as before"));
+      }
+      if (!isAffirmation) {
+        aborted(ctx, primary, why);
+      }
+    }
+  }
+
+  private static void aborted(Context ctx, WatchedPrimary primary, String why) {
+    ctx.announce(
+        Notices.primary(Level.WARNING, "-switchover-abort", primary, " reason=\"" + why + "\""));
+  }
+}

@@ -1,0 +1,326 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Farewell;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.SettingOptions;
+import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.Election;
+import io.sentinelha.core.engine.failover.Pauses;
+import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.Switchover;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.Handover;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Epoch;
+import java.util.List;
+import java.util.Optional;
+
+/** Carries out what operators order. A change is reported as done once it is durable. */
+final class Operations {
+
+  private static final String NO_SUCH_PRIMARY = "ERR No such master with that name";
+
+  private final Context ctx;
+  private final Directory directory;
+
+  Operations(Context ctx, Directory directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  void monitor(Event.Monitor order) {
+    if (directory.primary(order.name()).isPresent()) {
+      ctx.answer(order.requestId(), new Reply.Refused("ERR Duplicate master name."));
+      return;
+    }
+    Optional<String> objection = TextRule.objectionToPrimary(order.name());
+    if (objection.isPresent()) {
+      String text = "ERR Invalid master name: " + objection.get();
+      ctx.answer(order.requestId(), new Reply.Refused(text));
+      return;
+    }
+    PrimarySettings settings =
+        PrimarySettings.defaults(order.quorum())
+            .withDownAfterMillis(ctx.tuning.of(Period.DEFAULT_DOWN_AFTER))
+            .withFailoverTimeoutMillis(ctx.tuning.of(Period.DEFAULT_FAILOVER_TIMEOUT));
+    WatchedPrimary added =
+        directory.add(
+            new DurableState.Primary(
+                order.name(),
+                order.address(),
+                Epoch.ZERO,
+                Epoch.ZERO,
+                settings,
+                List.of(),
+                List.of()));
+    announceMonitored(ctx, added);
+    ctx.answerWhenSafe(order.requestId());
+  }
+
+  void start() {
+    ctx.tilt.started(ctx.now);
+    beginWatch();
+    directory.primaries().forEach(primary -> announceMonitored(ctx, primary));
+  }
+
+  /** The watch begins now: time that passed while the process came up is nobody's silence. */
+  void beginWatch() {
+    for (WatchedPrimary primary : directory.primaries()) {
+      primary.nodes().forEach(node -> node.link.giveCredit(ctx.now));
+      primary.opinions().forEach(opinion -> opinion.peer.link.giveCredit(ctx.now));
+    }
+  }
+
+  static void announceMonitored(Context ctx, WatchedPrimary primary) {
+    String quorum = " quorum " + primary.settings.quorum();
+    ctx.announce(Notices.primary(Level.WARNING, "+monitor", primary, quorum));
+  }
+
+  void remove(Event.Remove order) {
+    Optional<WatchedPrimary> primary = find(order.requestId(), order.name());
+    primary.ifPresent(
+        p -> {
+          ctx.announce(Notices.primary(Level.WARNING, "-monitor", p));
+          PlannedFailover.cancel(ctx, p);
+          Pauses.answer(ctx, p);
+          directory.remove(p);
+          ctx.answerWhenSafe(order.requestId());
+        });
+  }
+
+  void set(Event.Set order) {
+    Optional<WatchedPrimary> found = find(order.requestId(), order.name());
+    if (found.isEmpty()) {
+      return;
+    }
+    WatchedPrimary primary = found.get();
+    try {
+      for (int i = 0; i < order.options().size(); ) {
+        PrimarySettings before = primary.settings;
+        SettingOptions.Applied applied = SettingOptions.apply(before, order.options(), i);
+        primary.settings = applied.settings();
+        primary.touchDurable();
+        // A connection keeps the login and the names of commands that it began with.
+        if (applied.changesAuth()
+            || !before.renamedCommands().equals(primary.settings.renamedCommands())) {
+          primary.nodes().forEach(node -> node.link.closeAll(ctx));
+        }
+        ctx.announce(Notices.primary(Level.WARNING, "+set", primary, " " + applied.shown()));
+        i += applied.consumed();
+      }
+      ctx.answerWhenSafe(order.requestId());
+    } catch (SettingOptions.BadOption e) {
+      ctx.answer(order.requestId(), new Reply.Refused(e.text()));
+    }
+    primary.touch();
+  }
+
+  void reset(Event.Reset order) {
+    long count = 0;
+    for (String name : order.names()) {
+      Optional<WatchedPrimary> primary = directory.primary(name);
+      if (primary.isPresent()) {
+        List.copyOf(primary.get().opinions()).forEach(directory::forget);
+        primary.get().reset();
+        primary.get().touch();
+        ctx.announce(Notices.primary(Level.WARNING, "+reset-master", primary.get()));
+        count++;
+      }
+    }
+    if (count == 0) {
+      ctx.answer(order.requestId(), new Reply.Count(0));
+    } else {
+      ctx.answerWhenSafe(order.requestId(), new Reply.Count(count));
+    }
+  }
+
+  /**
+   * @param lossless whether it takes place only if no write is lost by it
+   */
+  void forceFailover(long requestId, String name, boolean lossless) {
+    Optional<WatchedPrimary> found = findIdle(requestId, name);
+    if (found.isEmpty()) {
+      return;
+    }
+    WatchedPrimary primary = found.get();
+    Optional<DataNode> best =
+        ReplicaSelection.select(
+            List.copyOf(primary.replicas()), Promotion.circumstances(ctx, primary));
+    if (best.isEmpty()) {
+      ctx.answer(requestId, new Reply.Refused("NOGOODSLAVE No suitable replica to promote"));
+      return;
+    }
+    primary.touch();
+    if (lossless) {
+      PlannedFailover.begin(ctx, primary, requestId);
+      return;
+    }
+    PlannedFailover.attempt(ctx, primary);
+    ctx.answer(requestId, Reply.OK);
+  }
+
+  void switchover(Event.Switchover order) {
+    findIdle(order.requestId(), order.name())
+        .ifPresent(primary -> Switchover.begin(ctx, primary, order));
+  }
+
+  /** A primary wants to stop, and asks a supervisor to have another one take its place first. */
+  void relieve(DataNode node, Farewell farewell) {
+    WatchedPrimary primary = node.primary;
+    boolean isMeant =
+        !ctx.release.isFirst()
+            && farewell.supervisor().equals(ctx.myId)
+            && farewell.primaryName().equals(primary.name)
+            && node == primary.node();
+    if (isMeant && ctx.mayLead() && !isBusy(primary)) {
+      Switchover.relieve(ctx, primary);
+    }
+  }
+
+  private static boolean isBusy(WatchedPrimary primary) {
+    return primary.activeFailover().isPresent() || primary.handover != Handover.NONE;
+  }
+
+  void pauseFailovers(Event.PauseFailovers order) {
+    find(order.requestId(), order.name()).ifPresent(primary -> Pauses.take(ctx, primary, order));
+  }
+
+  /** One that could be failed over now; if there is none, whoever asks is told why. */
+  private Optional<WatchedPrimary> findIdle(long requestId, String name) {
+    Optional<WatchedPrimary> found = find(requestId, name);
+    if (found.isPresent() && !ctx.mayLead()) {
+      ctx.answer(requestId, new Reply.Refused("NOQUORUM This supervisor is in no cluster now"));
+      return Optional.empty();
+    }
+    if (found.filter(Operations::isBusy).isPresent()) {
+      ctx.answer(requestId, new Reply.Refused("INPROG Failover already in progress"));
+      return Optional.empty();
+    }
+    return found;
+  }
+
+  void flushConfig(Event.FlushConfig order) {
+    ctx.answerWhenSafe(order.requestId());
+  }
+
+  void changeIdentity(Event.ChangeIdentity order) {
+    DurableState.Identity me = ctx.identity;
+    Credentials auth = order.peerUser().map(me.peerAuth()::withUser).orElse(me.peerAuth());
+    auth = order.peerPassword().map(auth::withPassword).orElse(auth);
+    boolean newAuth = !auth.equals(me.peerAuth());
+    ctx.identity =
+        new DurableState.Identity(
+            order.announceIp().orElse(me.announceIp()),
+            order.announcePort().orElse(me.announcePort()),
+            auth,
+            order.resolvesNames().orElse(me.resolvesNames()),
+            order.announcesNames().orElse(me.announcesNames()));
+    directory.primaries().forEach(WatchedPrimary::viewChanged);
+    if (newAuth) {
+      for (Peer peer : directory.peers()) {
+        peer.link.closeAll(ctx);
+        ctx.timers.set(peer, ctx.now);
+      }
+    }
+    ctx.answerWhenSafe(order.requestId());
+  }
+
+  /** Whoever spoke of the name is asked again, and can be understood now. */
+  void lookedUp(Event.LookedUp news) {
+    Optional<String> address = news.address();
+    Endpoint former = ctx.names.place(new Endpoint(news.name(), 0));
+    if (address.isPresent() && ctx.names.learn(news.name(), address.get())) {
+      if (!HostName.isName(former.host()) && !ctx.identity.announcesNames()) {
+        tellOfMove(news.name(), former.host(), address.get());
+      }
+      ctx.addressesChanged();
+      ctx.durability.changeAtLeisure();
+      directory.primaries().forEach(WatchedPrimary::viewChanged);
+    }
+    for (String name : ctx.names.answered(news.name())) {
+      directory.primary(name).filter(p -> address.isPresent()).ifPresent(Operations::askAgain);
+    }
+  }
+
+  /** Clients that were told the address of a primary must hear of its new one. */
+  private void tellOfMove(String name, String from, String to) {
+    for (WatchedPrimary primary : directory.primaries()) {
+      Endpoint address = primary.address();
+      if (address.host().equals(name)) {
+        Endpoint before = new Endpoint(from, address.port());
+        Endpoint now = new Endpoint(to, address.port());
+        ctx.announce(Notices.switched(primary, before, now));
+        Notices.reconfiguration(ctx, primary, false, before, now).ifPresent(ctx::emit);
+      }
+    }
+  }
+
+  private static void askAgain(WatchedPrimary primary) {
+    primary.node().wantInfo();
+    primary.touch();
+  }
+
+  /** Elections among earlier voters may have taken place in any epoch up to the floor. */
+  void voters(Electorate electorate) {
+    Optional<Electorate> before = ctx.electorate;
+    boolean others = Electorate.versionOf(before) != electorate.version();
+    ctx.electorate = Optional.of(electorate);
+    if (electorate.floor().isAfter(ctx.currentEpoch)) {
+      ctx.adopt(electorate.floor());
+    }
+    if (others) {
+      if (electorate.version() > 0) {
+        forgetFormer(before, electorate);
+      }
+      directory.primaries().forEach(primary -> Election.votersChanged(ctx, primary));
+    }
+  }
+
+  /**
+   * Who is a member no more, or was replaced, is looked for no more either. A redis-sentinel that
+   * is not counted yet stays.
+   */
+  private void forgetFormer(Optional<Electorate> before, Electorate now) {
+    List<Peer> former =
+        directory.peers().stream()
+            .filter(peer -> !now.counts(peer.runId))
+            .filter(p -> !p.isPlain || before.filter(b -> b.counts(p.runId)).isPresent())
+            .toList();
+    former.forEach(directory::forgetEverywhere);
+  }
+
+  void retune(Event.Retune order) {
+    order.periods().forEach(ctx.tuning::set);
+    directory.primaries().forEach(WatchedPrimary::touch);
+    ctx.answer(order.requestId(), Reply.OK);
+  }
+
+  void simulateFailure(Event.SimulateFailure order) {
+    ctx.crashAfterElection = order.afterElection();
+    ctx.crashAfterPromotion = order.afterPromotion();
+    ctx.answer(order.requestId(), Reply.OK);
+  }
+
+  private Optional<WatchedPrimary> find(long requestId, String name) {
+    Optional<WatchedPrimary> primary = directory.primary(name);
+    if (primary.isEmpty()) {
+      ctx.answer(requestId, new Reply.Refused(NO_SUCH_PRIMARY));
+    }
+    return primary;
+  }
+}

@@ -1,0 +1,75 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.watch.RedisRhythm;
+import java.util.Map;
+import java.util.Optional;
+
+/** What follows when the state is on disk, or could not be brought there. */
+final class Saves {
+
+  private final Context ctx;
+  private final Directory directory;
+
+  Saves(Context ctx, Directory directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  /** Said once: the save is tried again every second, and nobody here votes before it works. */
+  void failed(Event.SaveFailed e) {
+    if (!ctx.durability.isFailing()) {
+      ctx.announce(
+          new Notice(Notice.Level.WARNING, "-state-save-failed", "reason=\"" + e.reason() + "\""));
+    }
+    ctx.emitAll(ctx.durability.onFailed(e.version(), ctx.now));
+  }
+
+  /** What waited for the disk is said; where a configuration became safe, everybody is told. */
+  void done(Event.Saved e) {
+    Map<String, DurableState.Primary> before = ctx.durability.savedByName();
+    boolean wasFailing = ctx.durability.isFailing();
+    ctx.emitAll(ctx.durability.onSaved(e.version(), ctx.now));
+    if (wasFailing && !ctx.durability.isFailing()) {
+      ctx.announce(new Notice(Notice.Level.NOTICE, "+state-saved", ""));
+    }
+    for (WatchedPrimary primary : directory.primaries()) {
+      DurableState.Primary was = before.get(primary.name);
+      DurableState.Primary is = ctx.durability.savedByName().get(primary.name);
+      if (is != null && (was == null || isNews(was, is))) {
+        primary.quietUntil = was == null ? Times.NEVER : whenToTell(primary, was.address());
+        primary.wantHello();
+        primary.touch();
+      } else if (primary.activeFailover().isPresent()) {
+        primary.touch(); // It may be what the failover waits for.
+      }
+    }
+  }
+
+  private static boolean isNews(DurableState.Primary was, DurableState.Primary is) {
+    return !was.address().equals(is.address()) || !was.configEpoch().equals(is.configEpoch());
+  }
+
+  /** From when on everybody may hear that the primary has left that address. */
+  private long whenToTell(WatchedPrimary primary, Endpoint former) {
+    boolean isMixed = primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
+    Optional<DataNode> node =
+        primary.node().address.equals(former)
+            ? Optional.of(primary.node())
+            : primary.replica(former);
+    return isMixed && !primary.address().equals(former)
+        ? RedisRhythm.nextGoodMoment(
+            ctx.now,
+            node.map(n -> n.link.brokenAt()).orElse(Times.NEVER),
+            primary.settings.downAfterMillis())
+        : Times.NEVER;
+  }
+}

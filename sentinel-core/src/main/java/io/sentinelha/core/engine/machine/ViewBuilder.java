@@ -1,0 +1,138 @@
+package io.sentinelha.core.engine.machine;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.Restraints;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.DataNode.Reconfiguration;
+import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes views. A primary to which nothing happened since the last view is not looked at again. */
+final class ViewBuilder {
+
+  private final Context ctx;
+  private final Directory directory;
+
+  ViewBuilder(Context ctx, Directory directory) {
+    this.ctx = ctx;
+    this.directory = directory;
+  }
+
+  SupervisorView build() {
+    Map<String, PrimaryView> primaries = new LinkedHashMap<>();
+    for (WatchedPrimary primary : directory.primaries()) {
+      primaries.put(primary.name, primary.view(this::of));
+    }
+    int failures = (ctx.crashAfterElection ? 1 : 0) + (ctx.crashAfterPromotion ? 2 : 0);
+    return new SupervisorView(
+        ctx.myId,
+        ctx.currentEpoch,
+        ctx.identity,
+        ctx.tilt.since(),
+        ctx.tilt.count(),
+        ctx.durability.isFailing(),
+        ctx.tuning.snapshot(),
+        failures,
+        primaries,
+        ctx.electorate);
+  }
+
+  private PrimaryView of(WatchedPrimary primary) {
+    ReplicaSelection.Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    int promotable =
+        (int)
+            primary.replicas().stream()
+                .filter(r -> ReplicaSelection.isFit(r, circumstances))
+                .count();
+    return new PrimaryView(
+        primary.name,
+        spokenAddress(primary),
+        of(primary, primary.node()),
+        primary.configEpoch,
+        primary.settings,
+        primary.objectivelyDownSince,
+        primary.failover().wireName(),
+        primary.activeFailover().map(Failover.Active::forced).orElse(false),
+        primary.guardUnsatisfied,
+        promotable,
+        primary.replicas().stream().map(replica -> of(primary, replica)).toList(),
+        primary.opinions().stream().map(this::of).toList(),
+        Restraints.of(ctx, primary),
+        primary.observer.lastLoss());
+  }
+
+  /** Clients, too, hear of a promotion only when a crash cannot take it back. */
+  private Endpoint spokenAddress(WatchedPrimary primary) {
+    boolean unsafe =
+        primary.failover() instanceof Failover.Reconfiguring r && !ctx.durability.isSafe(r.moved());
+    return ctx.spoken(unsafe ? primary.node().address : primary.address());
+  }
+
+  private NodeView of(WatchedPrimary primary, DataNode node) {
+    Optional<String> stage =
+        node.reconfiguration == Reconfiguration.NONE
+            ? Optional.empty()
+            : Optional.of(stageName(node.reconfiguration));
+    return new NodeView(
+        ctx.spoken(node.address),
+        node == primary.node(),
+        node.runId,
+        node.link.view(),
+        node.downSince,
+        node.beingPromoted,
+        node.scriptKillSent,
+        node.restartedAt != Times.NEVER,
+        stage,
+        node.infoAt,
+        node.infoText,
+        node.reportedRole,
+        node.reportedRoleSince,
+        node.linkDownMillis,
+        node.replicationUp,
+        node.follows.map(ctx::spoken),
+        node.priority,
+        node.offset,
+        node.announced,
+        node.goodReplicas,
+        node.history,
+        node.isIncomplete,
+        node.isLoading,
+        node.isInCluster,
+        node.keys);
+  }
+
+  private static String stageName(Reconfiguration stage) {
+    return stage == Reconfiguration.IN_PROGRESS
+        ? "reconf_inprog"
+        : "reconf_" + stage.name().toLowerCase(Locale.ROOT);
+  }
+
+  private PeerView of(Opinion opinion) {
+    return new PeerView(
+        opinion.peer.runId,
+        ctx.spoken(opinion.peer.address),
+        opinion.peer.link.view(),
+        opinion.peer.references(),
+        opinion.downSince,
+        opinion.saidDown(),
+        opinion.silentSince(),
+        opinion.votedFor(),
+        opinion.votedIn(),
+        opinion.peer.abstains,
+        opinion.peer.isPlain);
+  }
+}

@@ -1,0 +1,148 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import java.util.Optional;
+
+/**
+ * When this supervisor stands for election for one primary. Whoever voted for another leaves it the
+ * time to finish, but not longer than one failover may take; whoever failed tries again after a
+ * delay that doubles up to a bound.
+ */
+public final class Candidacy {
+
+  /** Within which the first release drew the moment of a start. */
+  private static final int FIRST_SPREAD_MILLIS = 40;
+
+  private static final long SPLIT_STEP_MILLIS = 50;
+  private static final long SPLIT_MAX_MILLIS = 2_000;
+  private static final long RETRY_BASE_MILLIS = 500;
+  private static final long RETRY_MAX_MILLIS = 30_000;
+  private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;
+
+  private long plannedAt = Times.NEVER;
+  private long notBefore = Times.NEVER;
+  private int splits;
+  private int failures;
+
+  /** When the last attempt found no replica fit to be promoted. */
+  private long lackedReplicaAt = Times.NEVER;
+
+  private Optional<String> votedFor = Optional.empty();
+  private long votedAt = Times.NEVER;
+
+  /**
+   * Whether to stand now. The first call of a crisis draws the moment.
+   *
+   * @param leaderIsDown whether the candidate last voted for is itself down
+   * @param othersFirst for how long others are let go first
+   */
+  public boolean isTime(
+      Context ctx, long failoverTimeout, boolean leaderIsDown, long othersFirst, Agenda agenda) {
+    if (votedFor.isPresent() && !leaderIsDown && !agenda.due(ctx.now, votedAt + failoverTimeout)) {
+      return false;
+    }
+    if (plannedAt == Times.NEVER) {
+      int spread = ctx.release.isFirst() ? ctx.random.nextInt(FIRST_SPREAD_MILLIS) : 0;
+      plannedAt = Math.max(ctx.now, notBefore) + spread;
+    }
+    return agenda.due(ctx.now, plannedAt + othersFirst);
+  }
+
+  /** How many votes in a row were split. */
+  public int splits() {
+    return splits;
+  }
+
+  /**
+   * Whether the last attempt found no replica that could be promoted, so that another one needs
+   * news of one. After a while it is made all the same.
+   */
+  public boolean lacksReplica(long now, long failoverTimeout, Agenda agenda) {
+    return lackedReplicaAt != Times.NEVER
+        && !agenda.due(now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
+  }
+
+  /** Whether no attempt has failed since the primary went down. */
+  public boolean isFirstAttempt() {
+    return failures == 0;
+  }
+
+  /** An attempt failed because no replica was fit. */
+  public void lackedReplica(long now) {
+    lackedReplicaAt = now;
+  }
+
+  /** Whom this supervisor voted for and now waits for, if anybody. */
+  public Optional<String> votedFor() {
+    return votedFor;
+  }
+
+  /** Another has this supervisor's vote, or has won without it. */
+  public void leaveTo(String leader, long now) {
+    votedFor = Optional.of(leader);
+    votedAt = now;
+    plannedAt = Times.NEVER;
+  }
+
+  public void started() {
+    plannedAt = Times.NEVER;
+    votedFor = Optional.empty();
+  }
+
+  /**
+   * Nobody won because the votes were split. The candidates saw each other's votes, so they can
+   * stand again one after the other instead of at random; the distance grows if that is not enough
+   * for a vote to be saved and heard.
+   *
+   * @param rank this candidate's place among those that were voted for; from 0
+   */
+  public void split(Context ctx, int rank) {
+    if (ctx.release.isFirst()) {
+      long step = Math.min(SPLIT_MAX_MILLIS, SPLIT_STEP_MILLIS << Math.min(splits, 6));
+      notBefore = ctx.now + rank * step + ctx.random.nextLong(step / 4);
+      plannedAt = notBefore;
+    } else {
+      notBefore = ctx.now;
+      plannedAt = Times.NEVER;
+    }
+    splits++;
+  }
+
+  /** An attempt failed: again after a while, longer each time. */
+  public void failed(Context ctx, long failoverTimeout) {
+    long longest = Math.min(failoverTimeout, RETRY_MAX_MILLIS);
+    long delay = Math.min(longest, RETRY_BASE_MILLIS << Math.min(failures, 10));
+    failures++;
+    notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
+  }
+
+  /** The primary is up again, or has moved, or an operator wants a fresh start. */
+  public void crisisOver() {
+    plannedAt = Times.NEVER;
+    notBefore = Times.NEVER;
+    splits = 0;
+    failures = 0;
+    lackedReplicaAt = Times.NEVER;
+    votedFor = Optional.empty();
+  }
+
+  void pass(Archive archive) {
+    plannedAt = archive.number(plannedAt);
+    notBefore = archive.number(notBefore);
+    splits = archive.small(splits);
+    failures = archive.small(failures);
+    votedFor = archive.optional(String.class, votedFor);
+    votedAt = archive.number(votedAt);
+    if (archive.form() >= 2) {
+      lackedReplicaAt = archive.number(lackedReplicaAt);
+    }
+  }
+
+  /** The primary is not objectively down any more: plans are void, what was learnt is not. */
+  public void standDown() {
+    plannedAt = Times.NEVER;
+  }
+}

@@ -1,0 +1,68 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Role;
+import java.util.Optional;
+
+/**
+ * What a primary had before its process was restarted, so that it is noticed when it comes back
+ * with less. Its replicas keep the rest only until they have copied the primary again, which
+ * redis-server does within a second or some.
+ */
+public final class Comeback {
+
+  /** Fewer keys than one in so many are no data that were read from disk. */
+  private static final long LEAST_SHARE = 2;
+
+  private Optional<History> history = Optional.empty();
+  private long keys;
+
+  /** The primary was restarted; this is what it had said last. */
+  public void begin(DataNode before) {
+    if (history.isEmpty()) { // Else it was restarted once more before anybody had copied it.
+      history = before.history;
+      keys = before.keys.orElse(0);
+    }
+  }
+
+  void over() {
+    history = Optional.empty();
+    keys = 0;
+  }
+
+  /** The stream that the primary wrote before, if a replica has more of it than the primary. */
+  public Optional<History> lost(WatchedPrimary primary) {
+    DataNode node = primary.node();
+    boolean mayTell =
+        history.isPresent() && keys > 0 && !node.isLoading && node.history.isPresent();
+    return mayTell && primary.replicas().stream().anyMatch(r -> hasMore(node, r))
+        ? history
+        : Optional.empty();
+  }
+
+  private boolean hasMore(DataNode node, DataNode replica) {
+    String stream = history.map(History::id).orElse("");
+    History now = node.history.orElseThrow();
+    boolean keepsIt =
+        !replica.isDown()
+            && replica.link.isOpen()
+            && replica.reportedRole == Role.REPLICA
+            && replica.infoAt >= node.infoAt
+            && replica.hasFollowed
+            && replica.priority > 0
+            && replica.keys.orElse(0) > 0
+            && replica.history.filter(h -> h.id().equals(stream)).isPresent();
+    boolean isShorter = now.previousId().equals(stream) && now.forkedAt() <= replica.offset;
+    boolean isEmpty =
+        !now.id().equals(stream)
+            && !now.previousId().equals(stream)
+            && node.keys.orElse(keys) < keys / LEAST_SHARE;
+    return keepsIt && (isShorter || isEmpty);
+  }
+
+  void pass(Archive archive) {
+    history = archive.optional(History.class, history);
+    keys = archive.number(keys);
+  }
+}

@@ -1,0 +1,75 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.context.Times;
+
+/** Whether a replica was told to follow nobody, so that it gets and confirms no more. */
+public final class CutOff {
+
+  private static final long NOTHING = 0;
+
+  private long askedIn = NOTHING;
+  private long confirmedIn = NOTHING;
+
+  /** The epoch in which it says that it was cut off. */
+  private long reported = NOTHING;
+
+  private long reportedSince = Times.NEVER;
+
+  /** Whether it has yet to be told in this epoch; true once. */
+  public boolean begin(long epoch) {
+    boolean isNew = askedIn != epoch;
+    askedIn = epoch;
+    return isNew;
+  }
+
+  /** What was said on a connection that is gone may not have been heard. */
+  void connectionRenewed() {
+    askedIn = confirmedIn;
+  }
+
+  /** It did what it was told last. */
+  public void confirmed() {
+    confirmedIn = askedIn;
+  }
+
+  public boolean isIn(long epoch) {
+    return confirmedIn == epoch;
+  }
+
+  /** It will be told anew, by whoever wants that. */
+  public void over() {
+    askedIn = NOTHING;
+    confirmedIn = NOTHING;
+  }
+
+  /** The node said in which epoch it was cut off; 0 if it is not. */
+  public void takeReport(long epoch, long now) {
+    if (epoch != reported) {
+      reported = epoch;
+      reportedSince = now;
+    }
+  }
+
+  /** The epoch in which it says that it was cut off; 0 if it follows. */
+  public long reported() {
+    return reported;
+  }
+
+  /** When it first said so, or something was last done about it. */
+  public long reportedSince() {
+    return reportedSince;
+  }
+
+  /** Something is done about it. */
+  public void seenTo(long now) {
+    reportedSince = now;
+  }
+
+  void pass(Archive archive) {
+    askedIn = archive.number(askedIn);
+    confirmedIn = archive.number(confirmedIn);
+    reported = archive.number(reported);
+    reportedSince = archive.number(reportedSince);
+  }
+}

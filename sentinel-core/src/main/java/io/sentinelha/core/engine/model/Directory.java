@@ -1,0 +1,243 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** All primaries and peers, found by name, by address, by id and by link. */
+public final class Directory {
+
+  private final Context ctx;
+  private final FailoverObserver.Factory observers;
+  private final Nodes nodes = new Nodes();
+  private final Map<String, WatchedPrimary> primaries = new LinkedHashMap<>();
+  private final Map<String, Peer> peers = new LinkedHashMap<>();
+  private final Map<LinkId, Peer> peerByLink = new HashMap<>();
+  private final Map<Endpoint, WatchedPrimary> byAddress = new HashMap<>();
+  private long indexVersion = -1;
+
+  /**
+   * @param observers gives each primary an observer
+   */
+  public Directory(Context ctx, FailoverObserver.Factory observers) {
+    this.ctx = ctx;
+    this.observers = observers;
+  }
+
+  /** The data nodes of all primaries. */
+  public Nodes nodes() {
+    return nodes;
+  }
+
+  public Collection<WatchedPrimary> primaries() {
+    return primaries.values();
+  }
+
+  public Optional<WatchedPrimary> primary(String name) {
+    return Optional.ofNullable(primaries.get(name));
+  }
+
+  /** The primary that peers know by this address: the one before a switch that is under way. */
+  public Optional<WatchedPrimary> primaryAt(String host, long port) {
+    if (indexVersion != ctx.addressVersion()) {
+      indexVersion = ctx.addressVersion();
+      byAddress.clear();
+      primaries.values().forEach(p -> byAddress.putIfAbsent(ctx.names.place(p.node().address), p));
+    }
+    if (port < 0 || port > 65535) {
+      return Optional.empty();
+    }
+    Endpoint address = new Endpoint(IpLiteral.canonical(host).orElse(host), (int) port);
+    return Optional.ofNullable(byAddress.get(ctx.names.place(address)));
+  }
+
+  /** Takes up a primary with all that is remembered of it. */
+  public WatchedPrimary add(DurableState.Primary from) {
+    WatchedPrimary primary = make(ctx.newPrimaryId(), from, ctx.newLink());
+    primaries.put(primary.name, primary);
+    from.replicas().forEach(primary::addReplica);
+    from.peers().forEach(peer -> introduce(primary, peer.runId(), peer.address()));
+    ctx.addressesChanged();
+    primary.touch();
+    return primary;
+  }
+
+  private WatchedPrimary make(long id, DurableState.Primary from, LinkId link) {
+    return new WatchedPrimary(ctx, id, from, link, nodes, observers);
+  }
+
+  public void remove(WatchedPrimary primary) {
+    primary.observer.close("an operator ended the watch");
+    primaries.remove(primary.name);
+    List.copyOf(primary.opinions()).forEach(this::forget);
+    primary.dropNodes();
+    ctx.addressesChanged();
+    ctx.timers.cancel(primary);
+    ctx.durability.change();
+  }
+
+  /** Makes a peer one of those that watch a primary. */
+  public Opinion introduce(WatchedPrimary primary, String runId, Endpoint address) {
+    Peer peer = peers.get(runId);
+    if (peer == null || !peer.address.equals(address)) {
+      peer = new Peer(ctx, runId, address);
+      peers.put(runId, peer);
+      peerByLink.put(peer.link.id, peer);
+    }
+    Opinion opinion = Opinion.met(ctx, primary, peer);
+    primary.addOpinion(opinion);
+    ctx.timers.set(peer, ctx.now);
+    return opinion;
+  }
+
+  /** The peer does not watch this primary any more; its link goes with the last one. */
+  public void forget(Opinion opinion) {
+    Peer peer = opinion.peer;
+    opinion.primary().removeOpinion(opinion);
+    if (peer.isKnownToNobody()) {
+      peers.remove(peer.runId, peer);
+      peerByLink.remove(peer.link.id);
+      peer.link.closeAll(ctx);
+      ctx.timers.cancel(peer);
+    }
+  }
+
+  public void forgetEverywhere(Peer peer) {
+    opinionsOf(peer).forEach(this::forget);
+  }
+
+  /**
+   * A peer has a new address: whoever else knew it under the old one learns the new one too.
+   *
+   * @return how many other primaries were updated
+   */
+  public int moveElsewhere(WatchedPrimary primary, Peer moved) {
+    int updated = 0;
+    for (WatchedPrimary other : primaries.values()) {
+      Optional<Opinion> stale =
+          other.opinion(moved.runId).filter(o -> o.peer != moved && other != primary);
+      if (stale.isPresent()) {
+        forget(stale.get());
+        introduce(other, moved.runId, moved.address);
+        updated++;
+      }
+    }
+    return updated;
+  }
+
+  public Optional<Peer> peerBehind(LinkId link) {
+    return Optional.ofNullable(peerByLink.get(link));
+  }
+
+  public Collection<Peer> peers() {
+    return peers.values();
+  }
+
+  /** The addresses of all nodes and peers, as they are known. */
+  public Stream<Endpoint> addresses() {
+    return primaries.values().stream()
+        .flatMap(
+            primary ->
+                Stream.concat(
+                    primary.nodes().stream().map(node -> node.address),
+                    primary.opinions().stream().map(opinion -> opinion.peer.address)));
+  }
+
+  public int countDown() {
+    return (int) primaries.values().stream().filter(WatchedPrimary::isDown).count();
+  }
+
+  public void pass(Archive archive) {
+    nodes.pass(archive);
+    List<WatchedPrimary> watched = List.copyOf(primaries.values());
+    int count = archive.small(watched.size());
+    for (int i = 0; i < count; i++) {
+      WatchedPrimary primary = pass(archive, at(watched, i));
+      primaries.put(primary.name, primary);
+    }
+    passPeers(archive);
+    for (WatchedPrimary primary : primaries.values()) {
+      primary.passOpinions(archive, this::requirePeer);
+    }
+  }
+
+  /** Archives a primary without opinions; when loading, what is given does not matter. */
+  private WatchedPrimary pass(Archive archive, Optional<WatchedPrimary> given) {
+    long id = archive.number(given.map(p -> p.id).orElse(0L));
+    LinkId link = archive.value(LinkId.class, given.map(p -> p.node().link.id).orElse(LinkId.NONE));
+    Endpoint address =
+        archive.value(Endpoint.class, given.map(p -> p.node().address).orElse(Endpoint.NOWHERE));
+    String name = archive.value(String.class, given.map(p -> p.name).orElse(""));
+    WatchedPrimary primary = given.orElseGet(() -> make(id, unknown(name, address), link));
+    primary.pass(archive);
+    return primary;
+  }
+
+  private static DurableState.Primary unknown(String name, Endpoint address) {
+    return new DurableState.Primary(
+        name, address, Epoch.ZERO, Epoch.ZERO, PrimarySettings.defaults(1), List.of(), List.of());
+  }
+
+  private void passPeers(Archive archive) {
+    // All that have a link; one whose successor at another address took its name has, too.
+    List<Peer> linked =
+        peerByLink.values().stream()
+            .sorted(Comparator.comparingLong(peer -> peer.link.id.value()))
+            .toList();
+    int count = archive.small(linked.size());
+    for (int i = 0; i < count; i++) {
+      Peer peer = Peer.pass(ctx, archive, at(linked, i));
+      peerByLink.put(peer.link.id, peer);
+      passOpinions(archive, peer);
+    }
+    List<LinkId> named =
+        archive.list(LinkId.class, peers.values().stream().map(p -> p.link.id).toList());
+    if (archive.isLoading()) {
+      named.stream().map(this::requirePeer).forEach(peer -> peers.put(peer.runId, peer));
+    }
+  }
+
+  private void passOpinions(Archive archive, Peer peer) {
+    List<Opinion> known = List.copyOf(peer.opinions());
+    int count = archive.small(known.size());
+    for (int i = 0; i < count; i++) {
+      long id = archive.number(at(known, i).map(o -> o.primary().id).orElse(0L));
+      Opinion opinion = at(known, i).orElseGet(() -> new Opinion(requirePrimary(id), peer));
+      opinion.pass(archive);
+      peer.add(opinion);
+    }
+  }
+
+  /** The i-th of those that are there; nothing while an archive is loaded. */
+  private static <T> Optional<T> at(List<T> all, int i) {
+    return i < all.size() ? Optional.of(all.get(i)) : Optional.empty();
+  }
+
+  private WatchedPrimary requirePrimary(long id) {
+    return primaries.values().stream().filter(p -> p.id == id).findFirst().orElseThrow();
+  }
+
+  private Peer requirePeer(LinkId link) {
+    return peerBehind(link).orElseThrow();
+  }
+
+  private static List<Opinion> opinionsOf(Peer peer) {
+    List<Opinion> all = new ArrayList<>();
+    peer.opinions().forEach(all::add);
+    return all;
+  }
+}

@@ -1,0 +1,45 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.context.Times;
+
+/** Whether a peer has heard of the last order about pausing failovers. */
+public final class PauseTurn {
+
+  private static final long RETRY_MILLIS = 5_000;
+
+  private long taken;
+  private long told;
+  private long toldAt = Times.NEVER;
+
+  /** Whether the peer has taken that order. */
+  public boolean hasTaken(long stamp) {
+    return taken >= stamp;
+  }
+
+  /** When to tell it of that order. */
+  public long dueAt(long stamp) {
+    return told == stamp && toldAt != Times.NEVER ? toldAt + RETRY_MILLIS : Times.NEVER;
+  }
+
+  public void told(long stamp, long now) {
+    told = stamp;
+    toldAt = now;
+  }
+
+  public void taken(long stamp) {
+    taken = Math.max(taken, stamp);
+  }
+
+  /** The peer may have been started anew, and is told again. */
+  void connectionRenewed() {
+    taken = 0;
+    toldAt = Times.NEVER;
+  }
+
+  void pass(Archive archive) {
+    taken = archive.number(taken);
+    told = archive.number(told);
+    toldAt = archive.number(toldAt);
+  }
+}

@@ -1,0 +1,512 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Timers.Sleeper;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.Votes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One primary under watch with everything that belongs to it: its data nodes, the opinions of
+ * peers, votes, and this supervisor's own failover of it. Holds the facts; the rules are in the
+ * classes that act on it.
+ */
+public final class WatchedPrimary extends Sleeper {
+
+  private static final long NODES_PER_MILLISECOND = 50;
+
+  public final long id;
+  public final String name;
+  public PrimarySettings settings;
+  public Epoch configEpoch;
+  public Votes votes;
+
+  /** The durable version that contains {@link #votes}. */
+  public long votedVersion;
+
+  /** When the last vote was given, be it to itself. */
+  public long votedAt = Times.NEVER;
+
+  public final Candidacy candidacy = new Candidacy();
+
+  /** Told what is seen and done about failovers. */
+  public final FailoverObserver observer;
+
+  private final Context ctx;
+  private final Nodes registry;
+  private DataNode node;
+  private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
+  private final Map<String, Opinion> opinions = new LinkedHashMap<>();
+  private Failover failover = Failover.IDLE;
+
+  /** A planned failover before it begins; {@link Handover#NONE} most of the time. */
+  public Handover handover = Handover.NONE;
+
+  /** An order for one that a majority must agree to, until its end. */
+  public Optional<SwitchoverOrder> switchover = Optional.empty();
+
+  /** The last order of an operator about failovers that begin by themselves. */
+  public FailoverPause pause = FailoverPause.NONE;
+
+  /** An operator who waits to hear how far that order has come. */
+  public Optional<PauseOrder> pauseOrder = Optional.empty();
+
+  /** When the last failover ended, or was heard of. */
+  public long movedAt = Times.NEVER;
+
+  /** Whether it was told that a failover would begin if it might. */
+  public boolean isHeldBack;
+
+  /** Until then a switch is not told to those who would misunderstand it. */
+  public long quietUntil = Times.NEVER;
+
+  /** The peer that carries out the last failover, as far as it is known. */
+  private Optional<String> conductor = Optional.empty();
+
+  private long lookedAt = Times.NEVER;
+  public long objectivelyDownSince = Times.NEVER;
+  public boolean guardUnsatisfied;
+
+  // Made when asked for, and kept until something changes.
+  private Optional<DurableState.Primary> durable = Optional.empty();
+  private Optional<SupervisorView.PrimaryView> view = Optional.empty();
+
+  /**
+   * Begins to watch a primary, without its replicas and peers.
+   *
+   * @param id its number in this engine
+   * @param link the link to it
+   * @param registry where its nodes are entered
+   * @param observers gives it an observer
+   */
+  WatchedPrimary(
+      Context ctx,
+      long id,
+      DurableState.Primary from,
+      LinkId link,
+      Nodes registry,
+      FailoverObserver.Factory observers) {
+    this.ctx = ctx;
+    this.registry = registry;
+    this.id = id;
+    this.observer = observers.make(ctx, this);
+    this.name = from.name();
+    this.settings = from.settings();
+    this.configEpoch = from.configEpoch();
+    this.votes = Votes.afterRestart(from.leaderEpoch());
+    this.node = meet(from.address(), Role.PRIMARY, link);
+  }
+
+  /** Makes a node known; news of its link finds it until it is dropped. */
+  private DataNode meet(Endpoint address, Role assumed, LinkId link) {
+    DataNode met = new DataNode(ctx, this, address, assumed, link);
+    registry.add(met);
+    return met;
+  }
+
+  private void drop(DataNode gone) {
+    gone.link.closeAll(ctx);
+    registry.remove(gone);
+  }
+
+  /** Everything but what it was made with, and the opinions. */
+  void pass(Archive archive) {
+    node.pass(archive);
+    passReplicas(archive);
+    settings = archive.value(PrimarySettings.class, settings);
+    configEpoch = archive.value(Epoch.class, configEpoch);
+    votes = archive.value(Votes.class, votes);
+    votedVersion = archive.number(votedVersion);
+    votedAt = archive.number(votedAt);
+    candidacy.pass(archive);
+    Failover stage = archive.value(Failover.class, failover);
+    failover = stage instanceof Failover.Idle ? Failover.IDLE : stage; // It is asked for by name.
+    objectivelyDownSince = archive.number(objectivelyDownSince);
+    guardUnsatisfied = archive.flag(guardUnsatisfied);
+    durable = archive.optional(DurableState.Primary.class, durable);
+    observer.pass(archive);
+    if (archive.form() >= 2) {
+      Handover planned = archive.value(Handover.class, handover);
+      handover = planned instanceof Handover.None ? Handover.NONE : planned;
+      quietUntil = archive.number(quietUntil);
+      lookedAt = archive.number(lookedAt);
+      conductor = archive.optional(String.class, conductor);
+      switchover = archive.optional(SwitchoverOrder.class, switchover);
+      pause = archive.value(FailoverPause.class, pause);
+      pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
+      movedAt = archive.number(movedAt);
+      isHeldBack = archive.flag(isHeldBack);
+    }
+    ctx.timers.pass(archive, this);
+  }
+
+  private void passReplicas(Archive archive) {
+    List<Endpoint> addresses = archive.list(Endpoint.class, List.copyOf(replicas.keySet()));
+    List<LinkId> links =
+        archive.list(LinkId.class, replicas.values().stream().map(r -> r.link.id).toList());
+    for (int i = 0; i < addresses.size(); i++) {
+      Endpoint address = addresses.get(i);
+      LinkId link = links.get(i);
+      replicas.computeIfAbsent(address, a -> meet(a, Role.REPLICA, link)).pass(archive);
+    }
+  }
+
+  /** Opinions are archived with the peers that have them; here only their order. */
+  void passOpinions(Archive archive, Function<LinkId, Peer> peers) {
+    List<LinkId> order =
+        archive.list(LinkId.class, opinions.values().stream().map(o -> o.peer.link.id).toList());
+    if (archive.isLoading()) {
+      for (LinkId link : order) {
+        Peer peer = peers.apply(link);
+        opinions.put(peer.runId, peer.opinionOf(id).orElseThrow());
+      }
+    }
+  }
+
+  // Facts.
+
+  public DataNode node() {
+    return node;
+  }
+
+  public Collection<DataNode> replicas() {
+    return replicas.values();
+  }
+
+  public Optional<DataNode> replica(Endpoint address) {
+    return Optional.ofNullable(replicas.get(address));
+  }
+
+  /** Whether a node is known by this address. */
+  public boolean has(Endpoint address) {
+    return address.equals(node.address) || replicas.containsKey(address);
+  }
+
+  /** The primary and its replicas. */
+  public List<DataNode> nodes() {
+    List<DataNode> all = new ArrayList<>(1 + replicas.size());
+    all.add(node);
+    all.addAll(replicas.values());
+    return all;
+  }
+
+  public Collection<Opinion> opinions() {
+    return opinions.values();
+  }
+
+  public Optional<Opinion> opinion(String runId) {
+    return Optional.ofNullable(opinions.get(runId));
+  }
+
+  public Failover failover() {
+    return failover;
+  }
+
+  public Optional<Failover.Active> activeFailover() {
+    return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
+  }
+
+  /** Where the primary is: the promoted replica from the moment its promotion is confirmed. */
+  public Endpoint address() {
+    return failover instanceof Failover.Reconfiguring r ? r.promoted().address : node.address;
+  }
+
+  public boolean isDown() {
+    return node.isDown();
+  }
+
+  public boolean isObjectivelyDown() {
+    return objectivelyDownSince != Times.NEVER;
+  }
+
+  /** The address by which a node is known among these; itself for a stranger. */
+  public Endpoint known(Endpoint at) {
+    if (ctx.names.isEmpty() || has(at)) {
+      return at;
+    }
+    Endpoint place = ctx.names.place(at);
+    return nodes().stream()
+        .map(n -> n.address)
+        .filter(address -> ctx.names.place(address).equals(place))
+        .findFirst()
+        .orElse(at);
+  }
+
+  /** The addresses by which the nodes are known, by where they are. */
+  public Map<Endpoint, Endpoint> places() {
+    if (ctx.names.isEmpty()) {
+      return Map.of();
+    }
+    Map<Endpoint, Endpoint> places = new HashMap<>();
+    for (DataNode each : nodes()) {
+      places.putIfAbsent(ctx.names.place(each.address), each.address);
+    }
+    return places;
+  }
+
+  /** Everybody who may vote, the dead included. */
+  public int voters() {
+    return ctx.electorate.map(Electorate::size).orElse(opinions.size() + 1);
+  }
+
+  // Changes.
+
+  /** Moves to another stage of the failover. */
+  public void enter(Failover stage) {
+    failover = stage;
+  }
+
+  /**
+   * Raises the current epoch, durably, because of this primary.
+   *
+   * @return what to say about it once it is safe
+   */
+  public Effect adopt(Epoch epoch) {
+    ctx.adopt(epoch);
+    return new Effect.Announce(Notices.epoch(this, epoch));
+  }
+
+  /**
+   * This supervisor gives its vote, be it to itself.
+   *
+   * @return the durable version that contains it
+   */
+  public long vote(Votes after) {
+    votes = after;
+    votedVersion = touchDurable();
+    votedAt = ctx.now;
+    return votedVersion;
+  }
+
+  /** Something that must survive a crash changed. */
+  public long touchDurable() {
+    durable = Optional.empty();
+    return ctx.durability.change();
+  }
+
+  /** Somebody was met: it is remembered, but nothing waits for that. */
+  private void changed() {
+    durable = Optional.empty();
+    ctx.durability.changeAtLeisure();
+  }
+
+  /** Adds a replica unless it is known; it is looked at in this same step. */
+  public void addReplica(Endpoint address) {
+    if (!address.equals(node.address) && !replicas.containsKey(address)) {
+      replicas.put(address, meet(address, Role.REPLICA, ctx.newLink()));
+      changed();
+    }
+  }
+
+  /**
+   * Forgets replicas that turned out to be another node, by another name. Not during a failover,
+   * which may have to do with them.
+   *
+   * @param places from {@link #places}
+   */
+  public void forgetDoubles(Map<Endpoint, Endpoint> places) {
+    if (places.isEmpty() || activeFailover().isPresent()) {
+      return;
+    }
+    for (DataNode replica : List.copyOf(replicas.values())) {
+      Endpoint first = places.get(ctx.names.place(replica.address));
+      if (first != null && !first.equals(replica.address)) {
+        ctx.announce(Notices.node(Level.NOTICE, "-duplicate-slave", this, replica));
+        drop(replica);
+        replicas.remove(replica.address);
+        changed();
+      }
+    }
+  }
+
+  void addOpinion(Opinion opinion) {
+    opinions.put(opinion.peer.runId, opinion);
+    opinion.peer.add(opinion);
+    changed();
+  }
+
+  void removeOpinion(Opinion opinion) {
+    opinions.remove(opinion.peer.runId);
+    opinion.peer.remove(opinion);
+    touchDurable();
+  }
+
+  /**
+   * Forgets what was learnt, and looks anew: replicas, peers, judgements, failover, retry delays.
+   */
+  public void reset() {
+    observer.close("an operator ordered a reset");
+    Endpoint address = address(); // Where clients have been sent is what stays.
+    dropNodes();
+    node = meet(address, Role.PRIMARY, ctx.newLink());
+    replicas.clear();
+    forgetJudgements();
+    touchDurable();
+  }
+
+  /**
+   * The primary is somewhere else now. The nodes and their links stay; the former primary becomes a
+   * replica. Peers stay, with their opinions of the former primary void.
+   */
+  public void moveTo(Endpoint to) {
+    movedAt = ctx.now;
+    DataNode former = node;
+    List<DataNode> others = new ArrayList<>(replicas.values());
+    DataNode next = replicas.get(to);
+    if (next == null) {
+      next = meet(to, Role.PRIMARY, ctx.newLink());
+    }
+    node = next;
+    replicas.clear();
+    others.stream().filter(n -> n != node).forEach(n -> replicas.put(n.address, n));
+    if (former.address.isReachable()) {
+      replicas.put(former.address, former);
+    } else {
+      drop(former);
+    }
+    ctx.addressesChanged();
+    next.assume(Role.PRIMARY, ctx.now);
+    former.assume(Role.REPLICA, ctx.now);
+    next.link.giveCredit(ctx.now);
+    forgetJudgements();
+    touchDurable();
+    replicas.values().forEach(r -> r.recovery.beginAgain(ctx.now));
+    for (DataNode replica : replicas.values()) {
+      ctx.announce(Notices.node(Level.NOTICE, "+slave", this, replica));
+    }
+  }
+
+  /**
+   * The primary is somewhere else now, by a failover of that peer. Pointing the replicas at it is
+   * the peer's task, which may take its time: parallel-syncs says how many may be copying at once.
+   */
+  public void moveTo(Endpoint to, Peer by) {
+    moveTo(to);
+    conductor = Optional.of(by.runId);
+    if (!ctx.release.isFirst()) {
+      replicas.values().forEach(r -> r.followsSince = ctx.now);
+    }
+  }
+
+  /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */
+  public boolean isAbandoned() {
+    return conductor.flatMap(this::opinion).map(Opinion::isDown).orElse(false);
+  }
+
+  /** The primary stays where it is, by a newer configuration than that of the own failover. */
+  public void stay() {
+    if (failover instanceof Failover.Reconfiguring r) {
+      r.promoted().assume(Role.REPLICA, ctx.now);
+    }
+    node.assume(Role.PRIMARY, ctx.now);
+    node.link.giveCredit(ctx.now);
+    forgetJudgements();
+    touchDurable();
+  }
+
+  /** Closes every link to the data nodes. */
+  void dropNodes() {
+    nodes().forEach(this::drop);
+  }
+
+  private void forgetJudgements() {
+    nodes().forEach(DataNode::clearTasks);
+    opinions.values().forEach(Opinion::primaryMoved);
+    failover = Failover.IDLE;
+    objectivelyDownSince = Times.NEVER;
+    guardUnsatisfied = false;
+    candidacy.crisisOver();
+  }
+
+  /** Every data node and every peer hears of the present configuration at once. */
+  public void wantHello() {
+    nodes().forEach(n -> n.hello.want());
+    opinions.values().forEach(o -> o.hello.want());
+  }
+
+  /** Everything that must survive a crash. */
+  public DurableState.Primary durable() {
+    if (durable.isEmpty()) {
+      durable = Optional.of(buildDurable());
+    }
+    return durable.get();
+  }
+
+  private DurableState.Primary buildDurable() {
+    Endpoint address = address();
+    List<Endpoint> others = new ArrayList<>();
+    for (DataNode replica : replicas.values()) {
+      // The promoted replica is the primary already, and the former primary will be its replica.
+      others.add(replica.address.equals(address) ? node.address : replica.address);
+    }
+    List<DurableState.Peer> peers =
+        opinions.values().stream()
+            .map(o -> new DurableState.Peer(o.peer.runId, o.peer.address))
+            .toList();
+    return new DurableState.Primary(
+        name, address, configEpoch, votes.epoch(), settings, others, peers, pause.durable());
+  }
+
+  // The regular look.
+
+  /** Everything is looked at now. */
+  public void looked() {
+    lookedAt = ctx.now;
+    view = Optional.empty();
+  }
+
+  /**
+   * Looks at everything in this step, after the event. Where that is much, a look serves the events
+   * of some milliseconds, so that the work grows with the nodes and not with their square.
+   */
+  public void touch() {
+    ctx.timers.setBy(this, Math.max(ctx.now, lookedAt + restMillis()));
+  }
+
+  /** How long an event may wait until it is looked at. */
+  public long restMillis() {
+    return (replicas.size() + opinions.size()) / NODES_PER_MILLISECOND;
+  }
+
+  /** Looks at everything at this moment, unless something makes it look earlier. */
+  public void wakeBy(long moment) {
+    ctx.timers.setBy(this, moment);
+  }
+
+  /** How others are told of an address. */
+  Endpoint spoken(Endpoint address) {
+    return ctx.spoken(address);
+  }
+
+  /** Something changed that can be seen but has no consequences. */
+  public void viewChanged() {
+    view = Optional.empty();
+  }
+
+  /** The view made last, or a new one if anything was looked at since. */
+  public SupervisorView.PrimaryView view(
+      Function<WatchedPrimary, SupervisorView.PrimaryView> make) {
+    if (view.isEmpty()) {
+      view = Optional.of(make.apply(this));
+    }
+    return view.get();
+  }
+}

@@ -1,0 +1,207 @@
+package io.sentinelha.core.engine.watch;
+
+import io.sentinelha.core.engine.Account.Cause;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Hearing;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.Link;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.DownCount;
+import java.util.Optional;
+
+/** Who is down: in this supervisor's own eyes, and, for a primary, in those of enough others. */
+public final class DownDetection {
+
+  /** A peer's word is believed for this many ask periods. */
+  private static final int WORD_VALID_PERIODS = 5;
+
+  private static final int INFOS_AS_REPLICA = 2;
+  private static final int MOST_ASKED_EARLY = 100;
+
+  /** A node that was seen as a primary says so twice before it is believed that it is none now. */
+  private static final long ROLE_CONFIRMED_MILLIS = 1_000;
+
+  private DownDetection() {}
+
+  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    for (DataNode node : primary.nodes()) {
+      judge(ctx, primary, node, agenda);
+    }
+    for (Opinion opinion : primary.opinions()) {
+      judge(ctx, primary, opinion, agenda);
+    }
+    count(ctx, primary, agenda);
+  }
+
+  private static void judge(Context ctx, WatchedPrimary primary, DataNode node, Agenda agenda) {
+    Optional<Cause> cause = whyDown(ctx, primary, node, agenda);
+    boolean down = cause.isPresent();
+    if (down && !node.isDown()) {
+      node.wentDown(ctx.now);
+      ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
+      if (node == primary.node()) {
+        cause.ifPresent(primary.observer::down);
+        if (!ctx.release.isFirst()) {
+          ctx.storm.oneMore();
+        }
+        onPrimaryDown(ctx, primary);
+      }
+    } else if (!down && node.isDown()) {
+      node.cameBack(ctx.now);
+      if (node == primary.node()) {
+        primary.candidacy.crisisOver();
+        primary.observer.up();
+      }
+      ctx.announce(Notices.node(Level.WARNING, "-sdown", primary, node));
+    }
+  }
+
+  /**
+   * Everybody is asked at once, and the replicas report, so that a choice is made on fresh data.
+   * Hundreds report to candidates only: they would keep everybody from agreeing.
+   */
+  private static void onPrimaryDown(Context ctx, WatchedPrimary primary) {
+    primary.opinions().forEach(Opinion::wantAsk);
+    if (ctx.release.isFirst() || primary.replicas().size() <= MOST_ASKED_EARLY) {
+      primary.replicas().forEach(DataNode::wantInfo);
+    }
+  }
+
+  private static Optional<Cause> whyDown(
+      Context ctx, WatchedPrimary primary, DataNode node, Agenda agenda) {
+    PrimarySettings settings = primary.settings;
+    long downAfter = settings.downAfterMillis();
+    if (isSilent(ctx, node.link, downAfter, node.isDown(), agenda)) {
+      return Optional.of(Cause.SILENCE);
+    }
+    if (node != primary.node()) {
+      return Optional.empty();
+    }
+    if (isRefused(node, settings)) {
+      return Optional.of(Cause.REFUSED);
+    }
+    boolean isReplaced = // It was told to follow, and does.
+        !ctx.release.isFirst() && primary.failover() instanceof Failover.Reconfiguring;
+    if (!isReplaced && actsAsReplica(ctx, node, downAfter, agenda)) {
+      return Optional.of(Cause.ACTS_AS_REPLICA);
+    }
+    if (cameBackEmpty(primary) || node.comeback.lost(primary).isPresent()) {
+      return Optional.of(Cause.CAME_BACK_EMPTY);
+    }
+    return restartTakesTooLong(ctx, node, settings, agenda)
+        ? Optional.of(Cause.RESTART_TOO_LONG)
+        : Optional.empty();
+  }
+
+  /**
+   * Whether nothing was heard for so long, not counting what was not listened to. Who was found
+   * silent stays so until it is heard, however busy this supervisor is then.
+   */
+  private static boolean isSilent(
+      Context ctx, Link link, long downAfter, boolean wasDown, Agenda agenda) {
+    if (!link.isSilent()) {
+      return false;
+    }
+    long lag = wasDown && !ctx.release.isFirst() ? 0 : ctx.hearing.lag(ctx.now);
+    if (link.silence(ctx.now - lag) > downAfter) {
+      return true;
+    }
+    long due = ctx.now - link.silence(ctx.now) + downAfter + 1;
+    agenda.at(lag > 0 ? Math.max(due, ctx.now + Hearing.REPORT_MILLIS) : due);
+    return false;
+  }
+
+  private static boolean isRefused(DataNode node, PrimarySettings settings) {
+    long period = settings.refusedDownAfterMillis();
+    return period > 0 && node.link.refusedMillis() >= period;
+  }
+
+  /**
+   * Whether somebody has made the primary a replica. One that this supervisor has seen as a primary
+   * is believed soon, since nobody can write meanwhile. Another may be one that its own
+   * configuration names wrongly, and is given the time to hear of a newer one.
+   */
+  private static boolean actsAsReplica(Context ctx, DataNode node, long downAfter, Agenda agenda) {
+    if (node.reportedRole != Role.REPLICA) {
+      return false;
+    }
+    long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
+    long wait = node.hasLed ? ROLE_CONFIRMED_MILLIS : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
+    return agenda.due(ctx.now, node.reportedRoleSince + wait)
+        && node.infoAt > node.reportedRoleSince;
+  }
+
+  /**
+   * Whether the primary came back without data that the replicas have: every replica that can be
+   * reached keeps its data rather than follow it, or one of them knows that it lost writes since it
+   * last followed. They say so until they follow it again, or are told to by an operator who means
+   * it.
+   */
+  private static boolean cameBackEmpty(WatchedPrimary primary) {
+    boolean refused = false;
+    for (DataNode replica : primary.replicas()) {
+      boolean reachable = !replica.isDown() && replica.link.view().connected();
+      boolean follows =
+          replica.reportedRole == Role.REPLICA
+              && replica.follows.equals(Optional.of(primary.node().address));
+      if (reachable && follows && replica.keepsMore) {
+        return true;
+      }
+      if (reachable && follows) {
+        if (!replica.refusesEmpty) {
+          return false;
+        }
+        refused = true;
+      }
+    }
+    return refused;
+  }
+
+  private static boolean restartTakesTooLong(
+      Context ctx, DataNode node, PrimarySettings settings, Agenda agenda) {
+    return settings.rebootDownAfterMillis() > 0
+        && node.restartedAt != Times.NEVER
+        && agenda.due(ctx.now, node.restartedAt + settings.rebootDownAfterMillis() + 1);
+  }
+
+  private static void judge(Context ctx, WatchedPrimary primary, Opinion opinion, Agenda agenda) {
+    long downAfter = primary.settings.downAfterMillis();
+    boolean down = isSilent(ctx, opinion.peer.link, downAfter, opinion.isDown(), agenda);
+    if (down != opinion.isDown()) {
+      opinion.downSince = down ? ctx.now : Times.NEVER;
+      String event = down ? "+sdown" : "-sdown";
+      ctx.announce(Notices.peer(Level.WARNING, event, primary, opinion.peer));
+    }
+  }
+
+  private static void count(Context ctx, WatchedPrimary primary, Agenda agenda) {
+    long valid = WORD_VALID_PERIODS * ctx.tuning.of(Period.ASK_PERIOD);
+    int agreeing = 0;
+    for (Opinion opinion : primary.opinions()) {
+      if (opinion.saysDown(ctx.now, valid, agenda) && ctx.isVoter(opinion.peer.runId)) {
+        agreeing++;
+      }
+    }
+    DownCount count = DownCount.of(primary.isDown(), agreeing, primary.settings.quorum());
+    if (count.reached() && !primary.isObjectivelyDown()) {
+      primary.objectivelyDownSince = ctx.now;
+      primary.observer.agreed(count.agreeing(), count.quorum());
+      String figures = " #quorum " + count.agreeing() + "/" + count.quorum();
+      ctx.announce(Notices.primary(Level.WARNING, "+odown", primary, figures));
+    } else if (!count.reached() && primary.isObjectivelyDown()) {
+      primary.objectivelyDownSince = Times.NEVER;
+      primary.candidacy.standDown();
+      primary.observer.notAgreed();
+      ctx.announce(Notices.primary(Level.WARNING, "-odown", primary));
+    }
+  }
+}

@@ -1,0 +1,252 @@
+package io.sentinelha.core.engine.watch;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.Affirmation;
+import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Ballot;
+import java.util.Map;
+import java.util.Optional;
+
+/** Takes in what data nodes report in INFO, and mends roles that contradict the configuration. */
+public final class Reports {
+
+  private static final int HELLOS_BEFORE_MENDING = 4;
+  private static final int INFOS_WHILE_SANE = 2;
+
+  /** A first report this soon after being down tells in what role the node came back. */
+  private static final long RETURNED_MILLIS = 1_000;
+
+  /**
+   * A leader polls the replica that it promotes at least once a second and tells everybody at once;
+   * a hello this much younger than a claim would know of a promotion.
+   */
+  private static final long PROMOTION_WOULD_BE_KNOWN_MILLIS = 1_500;
+
+  /** A node that was told says so in its next report, which everybody has by then. */
+  private static final long TURN_MILLIS = 1_500;
+
+  private Reports() {}
+
+  public static void take(Context ctx, WatchedPrimary primary, DataNode node, NodeInfo info) {
+    takeIdentity(ctx, primary, node, info);
+    if (node == primary.node()) {
+      takeReplicas(ctx, primary, info);
+    }
+    node.reported(info, ctx.now);
+    takeProgress(primary, node);
+    info.role().ifPresent(role -> takeRole(ctx, primary, node, role));
+    primary.observer.reported(node);
+    if (node == primary.node()) {
+      GuardKeeper.reported(ctx, primary);
+    }
+    if (!ctx.tilt.isActive()) {
+      act(ctx, primary, node);
+    }
+  }
+
+  private static void takeIdentity(
+      Context ctx, WatchedPrimary primary, DataNode node, NodeInfo info) {
+    info.runId()
+        .filter(id -> !id.equals(node.runId))
+        .ifPresent(
+            id -> {
+              if (!node.runId.isEmpty()) {
+                ctx.announce(Notices.node(Level.NOTICE, "+reboot", primary, node));
+                node.restartedAt =
+                    primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER;
+                if (node == primary.node() && !ctx.release.isFirst()) {
+                  node.comeback.begin(node);
+                }
+                if (node == primary.node()) {
+                  // They know whether it has come back with all its data.
+                  primary.replicas().forEach(DataNode::wantInfo);
+                } else if (!ctx.release.isFirst()) {
+                  node.recovery.begin(ctx.now);
+                  primary.node().wantInfo();
+                }
+              }
+              node.runId = id;
+            });
+  }
+
+  private static void takeReplicas(Context ctx, WatchedPrimary primary, NodeInfo info) {
+    Map<Endpoint, Endpoint> places = primary.places();
+    primary.forgetDoubles(places);
+    for (Endpoint said : info.replicas()) {
+      Endpoint address = places.getOrDefault(ctx.names.place(said), said);
+      if (!primary.has(address) && ctx.isClear(address.host(), primary.name)) {
+        primary.addReplica(address);
+        primary
+            .replica(address)
+            .ifPresent(added -> ctx.announce(Notices.node(Level.NOTICE, "+slave", primary, added)));
+      }
+    }
+  }
+
+  /** Who was restarted has caught up when it has what the primary had when it came back. */
+  private static void takeProgress(WatchedPrimary primary, DataNode node) {
+    DataNode leading = primary.node();
+    if (node == leading) {
+      for (DataNode replica : primary.replicas()) {
+        if (replica.recovery.takeTarget(node.history, node.infoAskedAt())) {
+          replica.wantInfo();
+        }
+      }
+    } else if (isSameStream(leading, node)) {
+      node.recovery.replicaReported(node.offset);
+    }
+  }
+
+  private static boolean isSameStream(DataNode leading, DataNode node) {
+    return node.replicationUp
+        && leading.history.flatMap(l -> node.history.map(h -> h.id().equals(l.id()))).orElse(false);
+  }
+
+  private static void takeRole(Context ctx, WatchedPrimary primary, DataNode node, Role role) {
+    node.hasLed |= node == primary.node() && role == Role.PRIMARY;
+    if (role == node.reportedRole) {
+      return;
+    }
+    boolean returned = node.isDown() || !Times.passed(ctx.now, node.upSince, RETURNED_MILLIS);
+    node.changedRole(role, returned, ctx.now);
+    Role assumed = node == primary.node() ? Role.PRIMARY : Role.REPLICA;
+    String event = role == assumed ? "+role-change" : "-role-change";
+    String words = " new reported role is " + role.wireName();
+    ctx.announce(Notices.node(Level.VERBOSE, event, primary, node, words));
+  }
+
+  private static void act(Context ctx, WatchedPrimary primary, DataNode node) {
+    if (node == primary.node()) {
+      Fence.lower(ctx, primary, node);
+      return;
+    }
+    if (node.reportedRole == Role.PRIMARY) {
+      if (primary.failover() instanceof AwaitingPromotion a && a.chosen() == node) {
+        if (!node.isReportOutdated()) { // It may have been a primary before it was chosen.
+          Promotion.confirmed(ctx, primary, a);
+        }
+      } else {
+        Fence.raise(ctx, primary, node);
+        demote(ctx, primary, node);
+      }
+      return;
+    }
+    Fence.lower(ctx, primary, node);
+    if (primary.failover() instanceof Reconfiguring r) {
+      Promotion.replicaReported(ctx, primary, r, node);
+    } else {
+      repoint(ctx, primary, node);
+    }
+  }
+
+  /** A replica that claims to be a primary without our doing is made a replica again. */
+  private static void demote(Context ctx, WatchedPrimary primary, DataNode node) {
+    long usualWait = HELLOS_BEFORE_MENDING * ctx.tuning.of(Period.PUBLISH_PERIOD);
+    long claimedFor = ctx.now - node.reportedRoleSince;
+    boolean stable = node.noDownFor(ctx.now, usualWait) && claimedFor > usualWait;
+    boolean mayMend =
+        primary.activeFailover().isEmpty()
+            && !node.beingPromoted
+            && looksSane(ctx, primary)
+            && !expectsSwitch(ctx, primary)
+            && Affirmation.isConfirmed(ctx, primary)
+            && (stable || cameBackOutdated(primary, node))
+            && isMyTurn(ctx, primary, node);
+    if (mayMend && node.link.canSend(1)) {
+      Promotion.point(ctx, primary, node, primary.node().address);
+      node.mending.told(ctx.now);
+      ctx.announce(Notices.node(Level.NOTICE, "+convert-to-slave", primary, node));
+    }
+  }
+
+  /**
+   * Whether the node was down, came back as a primary, and a majority of all supervisors has said
+   * since that the present configuration is the newest they know. Then the claim is no promotion
+   * that we have yet to hear of, and two primaries need not take writes for the usual wait.
+   */
+  private static boolean cameBackOutdated(WatchedPrimary primary, DataNode node) {
+    int confirming = 1;
+    long since = node.reportedRoleSince + PROMOTION_WOULD_BE_KNOWN_MILLIS;
+    for (Opinion opinion : primary.opinions()) {
+      boolean fresh = opinion.heardAt != Times.NEVER && opinion.heardAt > since;
+      if (fresh && opinion.configEpoch.equals(primary.configEpoch)) {
+        confirming++;
+      }
+    }
+    return node.returnedInRole
+        && primary.voters() > 1
+        && confirming >= Ballot.majority(primary.voters());
+  }
+
+  /**
+   * A replica that follows somebody else for long is pointed at the primary; soon, if whoever
+   * should have done it is dead.
+   */
+  private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
+    Optional<Endpoint> wanted = Optional.of(primary.node().address);
+    if (node.follows.isEmpty() || node.follows.equals(wanted)) {
+      node.mending.over();
+      return;
+    }
+    long usualWait = primary.settings.failoverTimeoutMillis();
+    long wait = primary.isAbandoned() ? Math.min(usualWait, TURN_MILLIS) : usualWait;
+    boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.followsSince > wait;
+    if (isOld && mayMend(ctx, primary, node)) {
+      Promotion.point(ctx, primary, node, primary.node().address);
+      node.mending.told(ctx.now);
+      ctx.announce(Notices.node(Level.NOTICE, "+fix-slave-config", primary, node));
+    }
+  }
+
+  private static boolean mayMend(Context ctx, WatchedPrimary primary, DataNode node) {
+    return primary.activeFailover().isEmpty()
+        && looksSane(ctx, primary)
+        && Affirmation.isConfirmed(ctx, primary)
+        && isMyTurn(ctx, primary, node)
+        && node.link.canSend(1);
+  }
+
+  /**
+   * Whether it is for this supervisor to mend the role of a node, which can be told. All see what
+   * is wrong, and one order is enough: the others leave it the time to have an effect.
+   */
+  private static boolean isMyTurn(Context ctx, WatchedPrimary primary, DataNode node) {
+    long before =
+        primary.opinions().stream()
+            .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
+            .count();
+    long needed = node.mending.neededSince(ctx.now);
+    long from = Math.max(needed, node.lastLoadingAt) + before * TURN_MILLIS;
+    return !node.isLoading && ctx.now >= from && node.mending.isDue(ctx.now);
+  }
+
+  /**
+   * Whether this supervisor has lately voted in an epoch of which it has heard no outcome. Whoever
+   * was elected may have promoted the very node that seems to claim the role without right.
+   */
+  private static boolean expectsSwitch(Context ctx, WatchedPrimary primary) {
+    long promotionTakes = HELLOS_BEFORE_MENDING * ctx.tuning.of(Period.PUBLISH_PERIOD);
+    return primary.votes.epoch().isAfter(primary.configEpoch)
+        && !Times.passed(ctx.now, primary.votedAt, promotionTakes);
+  }
+
+  private static boolean looksSane(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    return node.reportedRole == Role.PRIMARY
+        && !primary.isDown()
+        && !primary.isObjectivelyDown()
+        && node.hasInfoSince(ctx.now, INFOS_WHILE_SANE * ctx.tuning.of(Period.INFO_PERIOD));
+  }
+}

@@ -1,0 +1,65 @@
+package io.sentinelha.core.membership;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.config.OwnFile;
+import io.sentinelha.quorum.roster.Saved;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * What a supervisor must not forget about its cluster, in a file of its own beside the
+ * configuration. Unlike what can be learnt anew, this is never guessed: a damaged file ends the
+ * start.
+ */
+public final class ClusterFile {
+
+  private static final String FORMAT = "sentinel-ha-cluster";
+  private static final int VERSION = 1;
+
+  private final OwnFile file;
+
+  public ClusterFile(OwnFile file) {
+    this.file = file;
+  }
+
+  /**
+   * Reads the file.
+   *
+   * @return empty when there is none
+   * @throws IOException saying what is wrong with it, and what to do
+   */
+  Optional<Saved> read() throws IOException {
+    Optional<byte[]> content = file.read();
+    if (content.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      JsonNode root = Json.MAPPER.readTree(content.get());
+      if (!root.path("format").asText().equals(FORMAT)) {
+        throw new IOException("\"format\" is not " + FORMAT);
+      }
+      if (root.path("version").asInt() != VERSION) {
+        throw new IOException("\"version\" is not " + VERSION + ": another release wrote it");
+      }
+      return Optional.of(Json.MAPPER.treeToValue(root.path("state"), Saved.class));
+    } catch (IOException e) {
+      throw new IOException(
+          "the file of the cluster's members ("
+              + file.name()
+              + ") is damaged: "
+              + e.getMessage()
+              + "; restore it, or delete it and join the cluster anew under the same name",
+          e);
+    }
+  }
+
+  /** Replaces the file; when this returns, a crash cannot take it back. */
+  void write(Saved state) throws IOException {
+    ObjectNode root = Json.MAPPER.createObjectNode();
+    root.put("format", FORMAT);
+    root.put("version", VERSION);
+    root.set("state", Json.MAPPER.valueToTree(state));
+    file.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+  }
+}

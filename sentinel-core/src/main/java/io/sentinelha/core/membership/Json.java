@@ -1,0 +1,143 @@
+package io.sentinelha.core.membership;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.roster.Change;
+import io.sentinelha.quorum.roster.Message;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * How the values of {@code quorum.roster} are written, on the disk and to others. What a later
+ * release adds is skipped by an earlier one.
+ */
+final class Json {
+
+  static final JsonMapper MAPPER = mapper();
+
+  private Json() {}
+
+  private static JsonMapper mapper() {
+    SimpleModule values = new SimpleModule();
+    values.addSerializer(Optional.class, new WriteOptional());
+    values.addDeserializer(Optional.class, new ReadOptional(null));
+    JsonMapper mapper =
+        JsonMapper.builder()
+            .addModule(values)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .disable(MapperFeature.AUTO_DETECT_GETTERS, MapperFeature.AUTO_DETECT_IS_GETTERS)
+            .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
+            .addMixIn(Message.class, Kind.class)
+            .addMixIn(Change.class, Kind.class)
+            .addMixIn(Epoch.class, AsNumber.class)
+            .addMixIn(NodeName.class, AsText.class)
+            .build();
+    register(mapper, Message.class);
+    register(mapper, Change.class);
+    return mapper;
+  }
+
+  /** Gives each kind the name of its record, in lower case. */
+  private static void register(JsonMapper mapper, Class<?> sealed) {
+    for (Class<?> kind : sealed.getPermittedSubclasses()) {
+      if (kind.isSealed()) {
+        register(mapper, kind);
+      } else {
+        String name = kind.getSimpleName().toLowerCase(Locale.ROOT);
+        mapper.registerSubtypes(new NamedType(kind, name));
+      }
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
+  private interface Kind {}
+
+  private abstract static class AsNumber {
+    @JsonCreator
+    @SuppressWarnings("UnusedVariable") // It stands for the constructor of the value itself.
+    AsNumber(long value) {}
+
+    @JsonValue
+    abstract long value();
+  }
+
+  private abstract static class AsText {
+    @JsonCreator
+    static NodeName parse(String text) {
+      return NodeName.parse(text);
+    }
+
+    @Override
+    @JsonValue
+    public abstract String toString();
+  }
+
+  /** An empty one is {@code null}. */
+  @SuppressWarnings("rawtypes")
+  private static final class WriteOptional extends JsonSerializer<Optional> {
+    @Override
+    public void serialize(Optional value, JsonGenerator out, SerializerProvider provider)
+        throws IOException {
+      if (value.isPresent()) {
+        provider.defaultSerializeValue(value.get(), out);
+      } else {
+        out.writeNull();
+      }
+    }
+  }
+
+  private static final class ReadOptional extends JsonDeserializer<Optional<?>>
+      implements ContextualDeserializer {
+    private final @org.jspecify.annotations.Nullable JavaType content;
+
+    ReadOptional(@org.jspecify.annotations.Nullable JavaType content) {
+      this.content = content;
+    }
+
+    @Override
+    public JsonDeserializer<?> createContextual(
+        DeserializationContext context, BeanProperty property) {
+      JavaType type =
+          context.getContextualType() != null ? context.getContextualType() : property.getType();
+      return new ReadOptional(type.containedTypeOrUnknown(0));
+    }
+
+    @Override
+    public Optional<?> deserialize(JsonParser in, DeserializationContext context)
+        throws IOException {
+      return Optional.of(context.readValue(in, content));
+    }
+
+    @Override
+    public Optional<?> getNullValue(DeserializationContext context) {
+      return Optional.empty();
+    }
+
+    @Override
+    public Optional<?> getAbsentValue(DeserializationContext context) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.sentinelha.core.membership;
+
+import io.sentinelha.quorum.roster.Saved;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+
+/** Saves on a thread of its own; of several states that wait, the last one is enough. */
+final class Keeper implements AutoCloseable {
+
+  private static final long RETRY_MILLIS = 1_000;
+  private static final long LAST_SAVE_MILLIS = 500;
+
+  private record Order(long version, Saved state) {}
+
+  private final ClusterFile file;
+  private final BiConsumer<Long, String> outcome;
+  private final AtomicReference<Order> waiting = new AtomicReference<>();
+  private final Thread thread = new Thread(this::run, "cluster-state");
+  private volatile boolean closed;
+
+  /**
+   * @param outcome told the version that is on disk, or why saving fails, after which it is tried
+   *     again; with an empty text when it worked
+   */
+  Keeper(ClusterFile file, BiConsumer<Long, String> outcome) {
+    this.file = file;
+    this.outcome = outcome;
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  void save(long version, Saved state) {
+    synchronized (waiting) {
+      waiting.set(new Order(version, state));
+      waiting.notifyAll();
+    }
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        Order order = next();
+        if (order == null) {
+          return;
+        }
+        try {
+          file.write(order.state());
+          outcome.accept(order.version(), "");
+        } catch (IOException e) {
+          outcome.accept(order.version(), String.valueOf(e.getMessage()));
+          waiting.compareAndSet(null, order);
+          Thread.sleep(closed ? 0 : RETRY_MILLIS);
+          if (closed) {
+            return;
+          }
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // The process ends.
+    }
+  }
+
+  private @org.jspecify.annotations.Nullable Order next() throws InterruptedException {
+    synchronized (waiting) {
+      while (waiting.get() == null && !closed) {
+        waiting.wait();
+      }
+      return waiting.getAndSet(null);
+    }
+  }
+
+  /** Saves what waits and ends; gives up after half a second. */
+  @Override
+  public void close() {
+    synchronized (waiting) {
+      closed = true;
+      waiting.notifyAll();
+    }
+    try {
+      thread.join(LAST_SAVE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // The thread ends with the process.
+    }
+  }
+}

@@ -1,0 +1,474 @@
+package io.sentinelha.core.membership;
+
+import io.sentinelha.core.bus.Bus;
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.roster.ClusterNode;
+import io.sentinelha.quorum.roster.ClusterStatus;
+import io.sentinelha.quorum.roster.Letter;
+import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.Message;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.quorum.roster.Output;
+import io.sentinelha.quorum.roster.Refusal;
+import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.quorum.roster.Rules;
+import io.sentinelha.quorum.roster.Saved;
+import io.sentinelha.quorum.roster.Surroundings;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A supervisor's part in its cluster. Lives on the engine's thread, so that a vote and a change of
+ * the voters are never half known: what is accepted here is true for the engine's next step.
+ */
+public final class Membership implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+  private static final long BEAT_MILLIS = 1_000;
+  private static final int TICKS_PER_LOOK = 10;
+
+  /** The supervisor around it. */
+  public interface Host {
+
+    /** Does something on the engine's thread, soon. */
+    void soon(Runnable task);
+
+    /** Lets the engine take a step. On its thread only. */
+    void feed(Event event);
+
+    /** The engine's present epoch. On its thread only. */
+    Epoch epoch();
+
+    /** Whether the engine has an election or a failover under way. */
+    boolean isFailingOver();
+
+    /** The most votes that any master's quorum asks for. */
+    int highestQuorum();
+
+    /** The ids of supervisors that are seen and vote without any list. */
+    Set<String> plainVoters();
+
+    /** Where clients and peers are told that this supervisor is. */
+    Endpoint address();
+
+    /** Another member has said where it serves clients and peers. On the engine's thread only. */
+    void met(String id, Endpoint address);
+
+    void announce(Notice notice);
+  }
+
+  /** The end of a command: why it was refused, if it was, and words for a person. */
+  public record Outcome(Optional<Refusal> refusal, String words) {}
+
+  private record Held(long version, Output output) {}
+
+  private volatile ClusterSettings settings;
+  private final Host host;
+  private final LongSupplier clock;
+  private final ClusterNode node;
+  private final Bus bus;
+  private final Keeper keeper;
+  private final Seeker seeker;
+  private final long born = System.currentTimeMillis();
+
+  private final Map<Long, Consumer<Outcome>> commands = new HashMap<>();
+  private final Deque<Held> held = new ArrayDeque<>();
+  private SortedMap<String, String> applied;
+  private Saved saved;
+  private long version;
+  private long savedVersion;
+  private long lastCommand;
+  private boolean isFailing;
+  private int ticks;
+  private Optional<Electorate> electorate = Optional.empty();
+  private volatile ClusterStatus status;
+
+  /**
+   * @param state what the engine begins with
+   * @throws IOException if the file of the members is damaged
+   */
+  public Membership(
+      ClusterSettings settings,
+      DurableState state,
+      ClusterFile file,
+      BusFactory buses,
+      io.sentinelha.core.discovery.Finder finder,
+      RandomGenerator random,
+      LongSupplier clock,
+      Host host)
+      throws IOException {
+    this.settings = settings;
+    this.host = host;
+    this.clock = clock;
+    this.applied = SharedPrimaries.of(state.primaries());
+    Member self = new Member(settings.self(), state.myId());
+    Saved before = file.read().orElse(Saved.NOTHING);
+    requireSameName(before, self);
+    this.node =
+        new ClusterNode(self, rules(settings), before, new Around(), random, clock.getAsLong());
+    this.saved = before;
+    this.status = node.status();
+    this.bus = buses.create(new Ear());
+    this.keeper = new Keeper(file, this::saved);
+    this.seeker =
+        new Seeker(
+            finder,
+            settings.retry(),
+            names -> act(cluster -> cluster.found(clock.getAsLong(), names)));
+  }
+
+  /** Makes the bus for its owner. */
+  @FunctionalInterface
+  public interface BusFactory {
+    Bus create(Bus.Owner owner);
+  }
+
+  private static Rules rules(ClusterSettings s) {
+    return new Rules(
+        !(s.discovery() instanceof Discovery.Manual),
+        s.bootstrapExpect(),
+        BEAT_MILLIS,
+        s.autoheal().toMillis(),
+        s.autoclean().toMillis(),
+        s.autocleanMinMembers());
+  }
+
+  /** Others know this node by its name: it cannot have another one from one day to the next. */
+  private static void requireSameName(Saved before, Member self) throws IOException {
+    Roster roster = before.ledger().roster();
+    Optional<Member> known = roster.member(self.id()).filter(m -> !m.name().equals(self.name()));
+    if (known.isPresent() && roster.members().size() > 1) {
+      throw new IOException(
+          "node.name is "
+              + self.name()
+              + ", but the cluster knows this supervisor as "
+              + known.get().name()
+              + ": set that name again, or leave the cluster first ('sentinel cluster leave')");
+    }
+  }
+
+  /**
+   * Listens for other members and looks for them.
+   *
+   * @throws IOException if the port is taken
+   */
+  public void open() throws IOException {
+    bus.open();
+    keeper.start();
+    act(
+        cluster -> {
+          install(cluster.roster(), cluster.saved().isOut());
+          host.feed(new Event.Voters(electorate(cluster)));
+        });
+    seeker.start();
+  }
+
+  /** To be called ten times a second; from any thread. */
+  public void tick() {
+    act(
+        cluster -> {
+          cluster.tick(clock.getAsLong());
+          if (++ticks % TICKS_PER_LOOK == 0) {
+            cluster.met(clock.getAsLong(), host.plainVoters());
+          }
+        });
+  }
+
+  public ClusterSettings settings() {
+    return settings;
+  }
+
+  /** Follows other rules from now on: only these may differ from those before. */
+  public void change(UnaryOperator<ClusterSettings> change) {
+    act(
+        cluster -> {
+          settings = change.apply(settings);
+          cluster.setRules(rules(settings));
+        });
+  }
+
+  /** The cluster as this node saw it a moment ago. */
+  public ClusterStatus status() {
+    return status;
+  }
+
+  private void act(Consumer<ClusterNode> action) {
+    host.soon(
+        () -> {
+          action.accept(node);
+          settle();
+        });
+  }
+
+  /** What was decided counts at once in here, and outside as soon as it is on the disk. */
+  private void settle() {
+    Saved now = node.saved();
+    if (!now.equals(saved)) {
+      saved = now;
+      version++;
+      keeper.save(version, now);
+    }
+    Electorate voters = electorate(node);
+    if (!electorate.equals(Optional.of(voters))) {
+      electorate = Optional.of(voters);
+      host.feed(new Event.Voters(voters));
+    }
+    for (Output output : node.drain()) {
+      if (output instanceof Output.Installed installed) {
+        install(installed.roster(), installed.anew());
+      } else {
+        held.add(new Held(version, output));
+      }
+    }
+    status = node.status();
+    release();
+  }
+
+  private Electorate electorate(ClusterNode cluster) {
+    Roster roster = cluster.roster();
+    return new Electorate(
+        roster.electorate(),
+        cluster.floor(),
+        roster.members().stream().map(Member::id).toList(),
+        roster.plain(),
+        cluster.isAloneByOrder() ? 1 : settings.minVoters(),
+        cluster.isChanging());
+  }
+
+  private void install(Roster roster, boolean anew) {
+    SortedMap<String, String> shared = roster.shared();
+    SortedMap<String, String> before = anew ? new TreeMap<>() : applied;
+    if (anew) {
+      SharedPrimaries.orders(applied, Map.of()).forEach(host::feed);
+    }
+    if (roster.exists()) {
+      SharedPrimaries.orders(before, shared).forEach(host::feed);
+      applied = shared;
+    } else if (anew) {
+      applied = new TreeMap<>();
+    }
+  }
+
+  private void saved(long done, String failure) {
+    host.soon(
+        () -> {
+          if (failure.isEmpty()) {
+            savedVersion = Math.max(savedVersion, done);
+            isFailing = false;
+            release();
+          } else if (!isFailing) {
+            isFailing = true;
+            announce(Notice.Level.WARNING, "-cluster-save-failed", "reason=\"" + failure + "\"");
+          }
+        });
+  }
+
+  private void release() {
+    while (!held.isEmpty() && held.peek().version() <= savedVersion) {
+      perform(held.poll().output());
+    }
+  }
+
+  private void perform(Output output) {
+    if (output instanceof Output.Send send) {
+      send(send);
+    } else if (output instanceof Output.Answer answer) {
+      Consumer<Outcome> then = commands.remove(answer.request());
+      if (then != null) {
+        then.accept(new Outcome(answer.refusal(), answer.words()));
+      }
+    } else if (output instanceof Output.News news) {
+      announce(Notice.Level.WARNING, news.event(), news.words());
+    }
+  }
+
+  private void send(Output.Send send) {
+    byte[] message = write(send.letter());
+    if (message.length > Bus.LONGEST_MESSAGE) {
+      log.error(
+          "{} cannot be told of the cluster's masters: they take {} bytes, and {} are the most",
+          send.to(),
+          message.length,
+          Bus.LONGEST_MESSAGE);
+    } else if (!send.to().equals(settings.self())) {
+      bus.send(send.to(), message);
+    }
+  }
+
+  private void announce(Notice.Level level, String event, String words) {
+    host.announce(new Notice(level, event, words));
+  }
+
+  private static byte[] write(Letter letter) {
+    try {
+      return Json.MAPPER.writeValueAsBytes(letter);
+    } catch (IOException e) {
+      throw new IllegalStateException("values are always JSON", e);
+    }
+  }
+
+  // Commands, from any thread.
+
+  public void join(NodeName target, boolean force, Consumer<Outcome> then) {
+    Consumer<Outcome> done =
+        outcome -> {
+          if (outcome.refusal().equals(Optional.of(Refusal.NODE_DOWN))) {
+            bus.forget(target); // So that the reason is told again when this is tried again.
+          }
+          then.accept(outcome);
+        };
+    command(done, (cluster, id) -> cluster.join(clock.getAsLong(), id, target, force));
+  }
+
+  public void leave(boolean force, Consumer<Outcome> then) {
+    command(then, (cluster, id) -> cluster.leave(clock.getAsLong(), id, force));
+  }
+
+  public void forceLeave(NodeName name, boolean force, Consumer<Outcome> then) {
+    command(then, (cluster, id) -> cluster.forceLeave(clock.getAsLong(), id, name, force));
+  }
+
+  public void goOnWithout(NodeName name, String token, Consumer<Outcome> then) {
+    command(then, (cluster, id) -> cluster.goOnWithout(clock.getAsLong(), id, name, token));
+  }
+
+  public void forget(String id, Consumer<Outcome> then) {
+    command(then, (cluster, request) -> cluster.forget(clock.getAsLong(), request, id));
+  }
+
+  public void heal(Consumer<Outcome> then) {
+    act(cluster -> cluster.heal(clock.getAsLong()));
+    then.accept(new Outcome(Optional.empty(), ""));
+  }
+
+  public void discover(boolean looks, Consumer<Outcome> then) {
+    act(cluster -> cluster.discover(looks));
+    then.accept(new Outcome(Optional.empty(), ""));
+  }
+
+  /** Has all members watch one master more. */
+  public void monitor(Event.Monitor order, Consumer<Outcome> then) {
+    share(SharedPrimaries.monitor(order), then);
+  }
+
+  public void remove(String name, Consumer<Outcome> then) {
+    command(
+        then,
+        (cluster, id) ->
+            cluster.share(
+                clock.getAsLong(), id, SharedPrimaries.remove(name, cluster.roster().shared())));
+  }
+
+  public void set(Event.Set order, Consumer<Outcome> then) {
+    share(SharedPrimaries.set(order), then);
+  }
+
+  private void share(SortedMap<String, Optional<String>> texts, Consumer<Outcome> then) {
+    command(then, (cluster, id) -> cluster.share(clock.getAsLong(), id, texts));
+  }
+
+  private void command(Consumer<Outcome> then, Command command) {
+    act(
+        cluster -> {
+          long id = ++lastCommand;
+          commands.put(id, then);
+          command.give(cluster, id);
+        });
+  }
+
+  @FunctionalInterface
+  private interface Command {
+    void give(ClusterNode cluster, long id);
+  }
+
+  @Override
+  public void close() {
+    seeker.close();
+    bus.close();
+    keeper.close();
+  }
+
+  private final class Ear implements Bus.Owner {
+    @Override
+    public void heard(NodeName from, byte[] message) {
+      try {
+        Letter letter = Json.MAPPER.readValue(message, Letter.class);
+        if (letter.from().name().equals(from)) {
+          act(cluster -> hear(cluster, letter));
+        }
+      } catch (IOException | IllegalArgumentException e) {
+        log.warn("{} said something about the cluster that makes no sense: {}", from, e.toString());
+      }
+    }
+
+    private void hear(ClusterNode cluster, Letter letter) {
+      cluster.hear(clock.getAsLong(), letter);
+      String id = letter.from().id();
+      if (letter.message() instanceof Message.Beat beat && cluster.roster().has(id)) {
+        host.met(id, new Endpoint(beat.host(), beat.port()));
+      }
+    }
+
+    @Override
+    public void unreachable(NodeName name, String why) {
+      act(cluster -> cluster.unreachable(clock.getAsLong(), name, why));
+    }
+  }
+
+  private final class Around implements Surroundings {
+    @Override
+    public Epoch voted() {
+      return host.epoch();
+    }
+
+    @Override
+    public boolean isFailingOver() {
+      return host.isFailingOver();
+    }
+
+    @Override
+    public int highestQuorum() {
+      return host.highestQuorum();
+    }
+
+    @Override
+    public SortedMap<String, String> shared() {
+      return applied;
+    }
+
+    @Override
+    public long born() {
+      return born;
+    }
+
+    @Override
+    public String host() {
+      return host.address().host();
+    }
+
+    @Override
+    public int port() {
+      return host.address().port();
+    }
+  }
+}

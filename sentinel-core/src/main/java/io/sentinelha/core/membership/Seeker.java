@@ -1,0 +1,71 @@
+package io.sentinelha.core.membership;
+
+import io.sentinelha.core.discovery.Finder;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Looks for others again and again, on a thread of its own; tells only what is new about it. */
+final class Seeker implements AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  private final Finder finder;
+  private final Duration pause;
+  private final Consumer<List<NodeName>> found;
+  private final Thread thread = new Thread(this::run, "discovery");
+  private String last = "";
+
+  Seeker(Finder finder, Duration pause, Consumer<List<NodeName>> found) {
+    this.finder = finder;
+    this.pause = pause;
+    this.found = found;
+  }
+
+  void start() {
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (!Thread.currentThread().isInterrupted()) {
+        look();
+        Thread.sleep(pause.toMillis());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // Told to end.
+    }
+  }
+
+  private void look() {
+    String now;
+    List<NodeName> names = List.of();
+    try {
+      finder.register();
+      names = finder.find();
+      now = "";
+    } catch (IOException e) {
+      now = String.valueOf(e.getMessage());
+    }
+    if (!now.equals(last)) {
+      last = now;
+      if (now.isEmpty()) {
+        log.info("Discovery works again: {} found", names.size());
+      } else {
+        log.warn("Other supervisors cannot be discovered, which is tried on: {}", now);
+      }
+    }
+    found.accept(names);
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    finder.close();
+  }
+}

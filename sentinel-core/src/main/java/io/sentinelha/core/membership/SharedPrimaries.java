@@ -1,0 +1,152 @@
+package io.sentinelha.core.membership;
+
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The masters that a cluster watches, as its members agree on them. The key of a master is its
+ * name, that of one of its options the name, a line feed and the option; where a master is at
+ * present is not agreed on but told, as everywhere.
+ */
+final class SharedPrimaries {
+
+  private static final char SEPARATOR = '\n';
+
+  private SharedPrimaries() {}
+
+  /** What would be agreed on of these. */
+  static SortedMap<String, String> of(List<DurableState.Primary> primaries) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    for (DurableState.Primary primary : primaries) {
+      texts.putAll(of(primary.name(), primary.address(), primary.settings()));
+    }
+    return texts;
+  }
+
+  private static Map<String, String> of(String name, Endpoint address, PrimarySettings s) {
+    Map<String, String> texts = new TreeMap<>();
+    texts.put(name, address.host() + " " + address.port());
+    PrimarySettings none = PrimarySettings.defaults(1);
+    put(texts, name, "quorum", s.quorum(), 0);
+    put(texts, name, "down-after-milliseconds", s.downAfterMillis(), none.downAfterMillis());
+    put(texts, name, "failover-timeout", s.failoverTimeoutMillis(), none.failoverTimeoutMillis());
+    put(texts, name, "parallel-syncs", s.parallelSyncs(), none.parallelSyncs());
+    put(texts, name, "master-reboot-down-after-period", s.rebootDownAfterMillis(), 0);
+    put(texts, name, "connection-refused-down-after-milliseconds", s.refusedDownAfterMillis(), 0);
+    put(texts, name, "min-replicas-to-write", s.guard().minReplicas(), 0);
+    put(
+        texts,
+        name,
+        "min-replicas-max-lag",
+        s.guard().maxLagSeconds(),
+        none.guard().maxLagSeconds());
+    put(texts, name, "promotion-order", s.offsetFirst() ? "offset" : "");
+    put(
+        texts,
+        name,
+        "write-safety",
+        s.writeSafety() == none.writeSafety() ? "" : s.writeSafety().wireName());
+    put(texts, name, "failover-pauses-writes", s.failsOverAtOnce() ? "no" : "");
+    put(texts, name, "failover-cooldown", s.failoverCooldownMillis(), 0);
+    put(texts, name, "auth-user", s.auth().user().orElse(""));
+    put(texts, name, "auth-pass", s.auth().password().orElse(""));
+    s.renamedCommands().forEach((from, to) -> put(texts, name, "rename-command " + from, to));
+    return texts;
+  }
+
+  private static void put(
+      Map<String, String> texts, String name, String option, long value, long without) {
+    if (value != without) {
+      put(texts, name, option, Long.toString(value));
+    }
+  }
+
+  private static void put(Map<String, String> texts, String name, String option, String value) {
+    if (!value.isEmpty()) {
+      texts.put(name + SEPARATOR + option, value);
+    }
+  }
+
+  /** What the members are to agree on so that they watch one more. */
+  static SortedMap<String, Optional<String>> monitor(Event.Monitor order) {
+    SortedMap<String, Optional<String>> change = new TreeMap<>();
+    change.put(order.name(), Optional.of(order.address().host() + " " + order.address().port()));
+    change.put(order.name() + SEPARATOR + "quorum", Optional.of(Integer.toString(order.quorum())));
+    return change;
+  }
+
+  /** So that they stop watching one. */
+  static SortedMap<String, Optional<String>> remove(String name, Map<String, String> shared) {
+    SortedMap<String, Optional<String>> change = new TreeMap<>();
+    shared.keySet().stream()
+        .filter(key -> nameIn(key).equals(name))
+        .forEach(key -> change.put(key, Optional.empty()));
+    return change;
+  }
+
+  /** So that they change options of one, which stand there as SENTINEL SET has them. */
+  static SortedMap<String, Optional<String>> set(Event.Set order) {
+    SortedMap<String, Optional<String>> change = new TreeMap<>();
+    List<String> words = order.options();
+    for (int i = 0; i + 1 < words.size(); i += 2) {
+      String option = words.get(i).toLowerCase(Locale.ROOT);
+      if (option.equals("rename-command") && i + 2 < words.size()) {
+        i++;
+        option += " " + words.get(i).toUpperCase(Locale.ROOT);
+      }
+      change.put(order.name() + SEPARATOR + option, Optional.of(words.get(i + 1)));
+    }
+    return change;
+  }
+
+  /** What the engine must be told so that it watches what was agreed instead of what was before. */
+  static List<Event> orders(Map<String, String> before, Map<String, String> after) {
+    List<Event> orders = new ArrayList<>();
+    for (String key : before.keySet()) {
+      if (key.indexOf(SEPARATOR) < 0 && !after.containsKey(key)) {
+        orders.add(new Event.Remove(0, key));
+      }
+    }
+    for (Map.Entry<String, String> entry : after.entrySet()) {
+      String key = entry.getKey();
+      String name = nameIn(key);
+      boolean isNew = !before.containsKey(name);
+      if (key.equals(name)) {
+        if (isNew) {
+          String quorum = after.getOrDefault(name + SEPARATOR + "quorum", "1");
+          orders.add(new Event.Monitor(0, name, place(entry.getValue()), Integer.parseInt(quorum)));
+        }
+      } else if (isNew || !entry.getValue().equals(before.get(key))) {
+        orders.add(new Event.Set(0, name, words(key, entry.getValue())));
+      }
+    }
+    return orders;
+  }
+
+  private static Endpoint place(String text) {
+    int blank = text.lastIndexOf(' ');
+    return new Endpoint(text.substring(0, blank), Integer.parseInt(text.substring(blank + 1)));
+  }
+
+  private static List<String> words(String key, String value) {
+    String option = key.substring(key.indexOf(SEPARATOR) + 1);
+    int blank = option.indexOf(' ');
+    return blank < 0
+        ? List.of(option, value)
+        : List.of(option.substring(0, blank), option.substring(blank + 1), value);
+  }
+
+  private static String nameIn(String key) {
+    int end = key.indexOf(SEPARATOR);
+    return end < 0 ? key : key.substring(0, end);
+  }
+}

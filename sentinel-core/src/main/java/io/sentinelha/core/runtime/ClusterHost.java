@@ -1,0 +1,153 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.bus.Bus;
+import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.discovery.Finder;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.membership.ClusterFile;
+import io.sentinelha.core.membership.Membership;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.resp.net.TlsFiles;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+/** Wires a supervisor's part in its cluster to the engine, the disk and the other members. */
+final class ClusterHost implements Membership.Host {
+
+  private final ServerSettings settings;
+  private final ClusterSettings cluster;
+  private final Engine engine;
+  private final EngineLoop loop;
+  private final Lookup lookup;
+  private final Consumer<Notice> announcer;
+
+  /** Finds the address of a host name, and answers on any thread. */
+  interface Lookup extends BiConsumer<String, Consumer<Optional<String>>> {}
+
+  /**
+   * @param settings with a cluster
+   */
+  ClusterHost(
+      ServerSettings settings,
+      Engine engine,
+      EngineLoop loop,
+      Lookup lookup,
+      Consumer<Notice> announcer) {
+    this.settings = settings;
+    this.cluster = settings.cluster().orElseThrow();
+    this.engine = engine;
+    this.loop = loop;
+    this.lookup = lookup;
+    this.announcer = announcer;
+  }
+
+  /**
+   * Makes the supervisor's part in its cluster; it is not open yet.
+   *
+   * @throws IOException if the file of the members is damaged
+   */
+  Membership membership(ConfigStore store, Optional<TlsFiles> tls, LongSupplier clock)
+      throws IOException {
+    return new Membership(
+        cluster,
+        store.config().state(),
+        new ClusterFile(store.cluster()),
+        owner -> new Bus(cluster, settings.listen().bind(), tls, owner),
+        Finder.of(cluster),
+        new SecureRandom(),
+        clock,
+        this);
+  }
+
+  @Override
+  public void soon(Runnable task) {
+    loop.execute(task);
+  }
+
+  @Override
+  public void feed(Event event) {
+    loop.feed(event);
+  }
+
+  @Override
+  public Epoch epoch() {
+    return engine.epoch();
+  }
+
+  @Override
+  public boolean isFailingOver() {
+    return loop.view().primaries().values().stream()
+        .anyMatch(SupervisorView.PrimaryView::isFailingOver);
+  }
+
+  @Override
+  public int highestQuorum() {
+    return loop.view().primaries().values().stream()
+        .mapToInt(primary -> primary.settings().quorum())
+        .max()
+        .orElse(1);
+  }
+
+  @Override
+  public Set<String> plainVoters() {
+    return loop.view().primaries().values().stream()
+        .flatMap(primary -> primary.peers().stream())
+        .filter(peer -> peer.isPlain() && !peer.isDown())
+        .map(SupervisorView.PeerView::runId)
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public Endpoint address() {
+    String host = loop.view().identity().announceIp();
+    return new Endpoint(host.isEmpty() ? cluster.self().host() : host, settings.announcedPort());
+  }
+
+  /**
+   * Hellos travel by way of the masters. While one of them is dead, a member that has just come
+   * hears none and is heard by nobody: so it is told of each other member here, says hello to it,
+   * and learns from the answer where the master is now.
+   */
+  @Override
+  public void met(String id, Endpoint address) {
+    boolean isNew =
+        loop.view().primaries().values().stream()
+            .anyMatch(primary -> primary.peers().stream().noneMatch(p -> p.runId().equals(id)));
+    if (isNew && address.isReachable()) {
+      lookup.accept(
+          address.host(),
+          found ->
+              found.ifPresent(
+                  host -> loop.execute(() -> introduce(id, new Endpoint(host, address.port())))));
+    }
+  }
+
+  private void introduce(String id, Endpoint address) {
+    loop.view()
+        .primaries()
+        .forEach(
+            (name, primary) -> {
+              if (primary.peers().stream().noneMatch(peer -> peer.runId().equals(id))) {
+                Hello hello = new Hello(address, id, 0, name, primary.node().address(), 0);
+                loop.feed(new Event.HelloTold(hello.format()));
+              }
+            });
+  }
+
+  @Override
+  public void announce(Notice notice) {
+    announcer.accept(notice);
+  }
+}

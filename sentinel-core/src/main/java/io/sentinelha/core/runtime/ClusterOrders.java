@@ -1,0 +1,123 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.membership.Membership;
+import io.sentinelha.quorum.Epoch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Takes orders about which masters are watched, and how, to all members of the cluster. What the
+ * engine would refuse it refuses itself; programs that it runs are a matter of each machine.
+ */
+final class ClusterOrders {
+
+  private static final Set<String> LOCAL = Set.of("notification-script", "client-reconfig-script");
+
+  private final Membership membership;
+  private final Supplier<SupervisorView> view;
+  private final Consumer<Event> engine;
+
+  ClusterOrders(Membership membership, Supplier<SupervisorView> view, Consumer<Event> engine) {
+    this.membership = membership;
+    this.view = view;
+    this.engine = engine;
+  }
+
+  /** Whether an order may be one for all members. */
+  static boolean isForAll(Event order) {
+    return order instanceof Event.Monitor
+        || order instanceof Event.Remove
+        || order instanceof Event.Set;
+  }
+
+  /**
+   * Has an order agreed on, if it is one for all members.
+   *
+   * @return whether it will be answered from here; otherwise it is for the engine
+   */
+  boolean take(Event order, Consumer<Reply> then) {
+    Consumer<Membership.Outcome> done = outcome -> then.accept(reply(outcome));
+    if (order instanceof Event.Monitor monitor && wouldAccept(monitor, List.of())) {
+      membership.monitor(monitor, done);
+      return true;
+    }
+    if (order instanceof Event.Remove remove && isWatched(remove.name())) {
+      membership.remove(remove.name(), done);
+      return true;
+    }
+    return order instanceof Event.Set set
+        && isWatched(set.name())
+        && wouldAccept(set, List.of(set.name()))
+        && set(set, done);
+  }
+
+  private boolean set(Event.Set order, Consumer<Membership.Outcome> done) {
+    List<String> shared = new ArrayList<>();
+    List<String> local = new ArrayList<>();
+    List<String> words = order.options();
+    for (int i = 0; i + 1 < words.size(); i += 2) {
+      boolean renames = words.get(i).equalsIgnoreCase("rename-command");
+      boolean isLocal = LOCAL.contains(words.get(i).toLowerCase(Locale.ROOT));
+      (isLocal ? local : shared).addAll(words.subList(i, i + (renames ? 3 : 2)));
+      i += renames ? 1 : 0;
+    }
+    if (shared.isEmpty()) {
+      return false;
+    }
+    if (!local.isEmpty()) {
+      engine.accept(new Event.Set(0, order.name(), local));
+    }
+    membership.set(new Event.Set(0, order.name(), shared), done);
+    return true;
+  }
+
+  private boolean isWatched(String name) {
+    return view.get().primaries().containsKey(name);
+  }
+
+  /** Tries the order on an engine that does nothing else. */
+  private boolean wouldAccept(Event order, List<String> watched) {
+    SupervisorView now = view.get();
+    List<DurableState.Primary> primaries = new ArrayList<>();
+    now.primaries()
+        .forEach(
+            (name, primary) -> {
+              if (watched.isEmpty() || watched.contains(name)) {
+                primaries.add(
+                    new DurableState.Primary(
+                        name,
+                        primary.node().address(),
+                        Epoch.ZERO,
+                        Epoch.ZERO,
+                        primary.settings(),
+                        List.of(),
+                        List.of()));
+              }
+            });
+    DurableState state = new DurableState(now.myId(), Epoch.ZERO, now.identity(), primaries);
+    Engine trial = new Engine(state, 0, new SplittableRandom(), 0);
+    return trial.step(0, order).stream().noneMatch(ClusterOrders::isRefusal);
+  }
+
+  private static boolean isRefusal(Effect effect) {
+    return effect instanceof Effect.Answer answer && answer.reply() instanceof Reply.Refused;
+  }
+
+  private static Reply reply(Membership.Outcome outcome) {
+    Optional<String> refusal =
+        outcome.refusal().map(r -> r.name().replace("_", "") + " " + outcome.words());
+    return refusal.<Reply>map(Reply.Refused::new).orElse(Reply.OK);
+  }
+}

@@ -1,0 +1,77 @@
+package io.sentinelha.core.engine.context;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.machine.Subject;
+import org.junit.jupiter.api.Test;
+
+/** A supervisor that does not keep up doubts itself before it doubts others. */
+final class HearingTest {
+
+  private final Subject subject = Subject.fresh();
+  private final Effect.Open open =
+      subject.effects.stream()
+          .filter(Effect.Open.class::isInstance)
+          .map(Effect.Open.class::cast)
+          .filter(o -> o.kind() == ChannelKind.COMMAND)
+          .findFirst()
+          .orElseThrow();
+
+  HearingTest() {
+    subject.feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.9"));
+    pong();
+  }
+
+  private void pong() {
+    subject.feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
+  }
+
+  /** All is heard at once, and the primary answers or not. */
+  private void live(int millis, boolean answers) {
+    for (int i = 0; i < millis; i += 50) {
+      subject.pass(50);
+      subject.feed(new Event.Heard(subject.now()));
+      if (answers) {
+        pong();
+      }
+    }
+  }
+
+  @Test
+  void answersThatWaitHereAreNobodysSilence() {
+    live(1_000, true);
+
+    subject.pass(1_900); // Longer than down-after. Nothing is taken in.
+    assertThat(subject.primary().status()).isEqualTo("ok");
+    pong();
+    subject.feed(new Event.Heard(subject.now()));
+    live(500, true);
+
+    assertThat(subject.announced()).noneMatch(a -> a.startsWith("+sdown"));
+  }
+
+  @Test
+  void silenceCountsAsFarAsEverythingWasHeard() {
+    live(1_000, true);
+
+    live(950, false);
+    assertThat(subject.primary().status()).isEqualTo("ok");
+    live(300, false);
+
+    assertThat(subject.primary().status()).isEqualTo("sdown");
+  }
+
+  @Test
+  void whoeverStaysSilentIsFoundDownAllTheSameWhenTheLagIsOver() {
+    live(1_000, true);
+
+    subject.pass(1_900);
+    subject.feed(new Event.Heard(subject.now()));
+    subject.pass(100);
+
+    assertThat(subject.primary().status()).isEqualTo("sdown");
+  }
+}

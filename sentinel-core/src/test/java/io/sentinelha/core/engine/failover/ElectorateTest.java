@@ -1,0 +1,175 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Candidate;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.quorum.Epoch;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Where a cluster has agreed on who votes, nobody else does, and in no epoch of before. */
+final class ElectorateTest {
+
+  private static final String ALICE = "a".repeat(40);
+  private static final String BOB = "b".repeat(40);
+
+  private final Subject subject = Subject.fresh();
+
+  private void agreeOn(long version, long floor, boolean isChanging, String... voters) {
+    subject.feed(
+        new Event.Voters(
+            new Electorate(version, new Epoch(floor), List.of(voters), List.of(), 2, isChanging)));
+  }
+
+  private Optional<Reply> ask(String candidate, long epoch, long electorate) {
+    return subject.ask(
+        id -> new Event.IsDownAsked(id, "10.0.0.1", 6379, epoch, candidate, electorate));
+  }
+
+  private static Optional<Reply> vote(String leader, long epoch) {
+    return Optional.of(new Reply.DownState(false, leader, epoch));
+  }
+
+  @Test
+  void onlyMembersAreVotedFor() {
+    agreeOn(3, 0, false, Subject.ME, ALICE);
+    assertThat(ask(BOB, 5, 3)).isEqualTo(vote("*", 0));
+    assertThat(ask(ALICE, 6, 3)).isEqualTo(vote(ALICE, 6));
+  }
+
+  @Test
+  void theCandidateMustMeanTheSameVoters() {
+    agreeOn(3, 0, false, Subject.ME, ALICE);
+    assertThat(ask(ALICE, 5, 2)).isEqualTo(vote("*", 0));
+    assertThat(ask(ALICE, 5, 0)).isEqualTo(vote("*", 0));
+    assertThat(ask(ALICE, 5, 3)).isEqualTo(vote(ALICE, 5));
+  }
+
+  @Test
+  void nobodyVotesInAnEpochOfEarlierVoters() {
+    agreeOn(3, 7, false, Subject.ME, ALICE);
+    assertThat(subject.view().currentEpoch()).isEqualTo(new Epoch(7));
+    assertThat(ask(ALICE, 7, 3)).isEqualTo(vote("*", 0));
+    assertThat(ask(ALICE, 8, 3)).isEqualTo(vote(ALICE, 8));
+  }
+
+  @Test
+  void nobodyVotesWhileItIsNotKnownWhoDoes() {
+    agreeOn(3, 0, true, Subject.ME, ALICE);
+    assertThat(ask(ALICE, 5, 3)).isEqualTo(vote("*", 0));
+  }
+
+  @Test
+  void whoIsNoMemberLeadsNothing() {
+    agreeOn(3, 0, false, ALICE, BOB);
+    assertThat(subject.ask(id -> new Event.ForceFailover(id, Subject.NAME)))
+        .get()
+        .asString()
+        .contains("NOQUORUM");
+    assertThat(subject.view().checkQuorum(subject.primary()).usable()).isZero();
+  }
+
+  @Test
+  void membersThatWereNeverHeardCountForTheMajority() {
+    agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
+    QuorumCheck check = subject.view().checkQuorum(subject.primary());
+    assertThat(check.usable()).isEqualTo(1);
+    assertThat(check.majority()).isFalse();
+  }
+
+  private void greet(String who, int host) {
+    subject.feed(
+        new Event.HelloTold(
+            "10.0.1." + host + ",26379," + who + ",0," + Subject.NAME + ",10.0.0.1,6379,0"));
+  }
+
+  private QuorumCheck check() {
+    return subject.view().checkQuorum(subject.primary());
+  }
+
+  @Test
+  void e4AResetForgetsNoVoters() {
+    agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
+    greet(ALICE, 1);
+    greet(BOB, 2);
+    assertThat(check()).isEqualTo(new QuorumCheck(3, true, true, Optional.empty()));
+    subject.ask(id -> new Event.Reset(id, List.of(Subject.NAME)));
+    assertThat(subject.primary().peers()).isEmpty();
+    assertThat(check()).isEqualTo(new QuorumCheck(1, false, false, Optional.empty()));
+  }
+
+  @Test
+  void e5WhoeverGreetsVotesOnlyAsAMember() {
+    agreeOn(3, 0, false, Subject.ME, ALICE);
+    greet(ALICE, 1);
+    for (int i = 0; i < 5; i++) {
+      greet(Integer.toString(i).repeat(39) + "f", 10 + i);
+    }
+    assertThat(check()).isEqualTo(new QuorumCheck(2, true, true, Optional.empty()));
+    greet("e".repeat(40), 1); // Where a member was.
+    assertThat(check()).isEqualTo(new QuorumCheck(1, false, false, Optional.empty()));
+    assertThat(ask("e".repeat(40), 5, 3)).isEqualTo(vote("*", 0));
+  }
+
+  @Test
+  void aMemberThatWasReplacedIsForgottenAndARedisSentinelIsNot() {
+    meet(ALICE, "10.0.1.2");
+    agreeOn(3, 0, false, Subject.ME, ALICE);
+    meet(BOB, "10.0.1.3");
+    agreeOn(4, 0, false, Subject.ME, "c".repeat(40));
+    assertThat(subject.primary().peers())
+        .extracting(SupervisorView.PeerView::runId)
+        .containsExactly(BOB);
+  }
+
+  /** Whoever has just started says like a redis-sentinel that it has no list. */
+  private void meet(String id, String host) {
+    subject.feed(
+        new Event.HelloTold(host + ",26379," + id + ",0," + Subject.NAME + ",10.0.0.1,6379,0"));
+    Endpoint peer = new Endpoint(host, 26379);
+    subject.connect(peer);
+    subject.tell(peer, "redis_mode:sentinel");
+  }
+
+  @Test
+  void aCandidateSaysWhichVotersItMeans() {
+    assertThat(new Candidate(ALICE, 12)).hasToString(ALICE + "/12");
+    assertThat(Candidate.read(ALICE + "/12")).isEqualTo(new Candidate(ALICE, 12));
+    assertThat(Candidate.read(ALICE)).isEqualTo(new Candidate(ALICE, 0));
+    for (long version : List.of(0L, 12L)) {
+      Candidate ordered = new Candidate(ALICE, version, true);
+      assertThat(Candidate.read(ordered.toString())).isEqualTo(ordered);
+    }
+    assertThat(Candidate.read("*")).isEqualTo(new Candidate("*", 0));
+  }
+
+  /** Otherwise redis-sentinels would go on counting it. */
+  @Test
+  void p5WhoHasLeftSaysNoHello() {
+    agreeOn(3, 0, false, ALICE, BOB);
+    subject.connect(Subject.PRIMARY);
+    subject.pass(5_000);
+    assertThat(hellos()).isZero();
+    agreeOn(4, 0, false, Subject.ME, ALICE, BOB);
+    subject.pass(5_000);
+    assertThat(hellos()).isPositive();
+  }
+
+  private long hellos() {
+    return subject.effects.stream()
+        .filter(effect -> effect instanceof Effect.Send)
+        .map(effect -> ((Effect.Send) effect).request())
+        .filter(Request.Hello.class::isInstance)
+        .count();
+  }
+}

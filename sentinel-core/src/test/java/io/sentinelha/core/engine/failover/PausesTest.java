@@ -1,0 +1,93 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.machine.Subject;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What one supervisor makes of orders to pause failovers. */
+final class PausesTest {
+
+  private static final String ALICE = "a".repeat(40);
+  private static final long WALL = 1_800_000_000_000L;
+  private static final long HOUR = 3_600_000;
+
+  private final Subject subject = Subject.fresh();
+
+  private Optional<Reply> order(long millis, long stamp) {
+    return subject.ask(
+        id -> new Event.PauseFailovers(id, Subject.NAME, millis, WALL, stamp, "racks"));
+  }
+
+  private Optional<DurableState.Pause> saved() {
+    return subject.lastSave().state().primaries().get(0).pause();
+  }
+
+  private Optional<Reply> askVote(long epoch, boolean ordered) {
+    return subject.ask(
+        id ->
+            new Event.IsDownAsked(
+                id, Subject.PRIMARY.host(), Subject.PRIMARY.port(), epoch, ALICE, 0, ordered));
+  }
+
+  @Test
+  void itIsKeptWithItsEndAndForgottenAfterwards() {
+    order(HOUR, 0);
+    assertThat(saved()).contains(new DurableState.Pause(WALL, WALL + HOUR, "racks"));
+
+    subject.pass(HOUR);
+
+    assertThat(saved()).isEmpty();
+    assertThat(subject.announced())
+        .containsSubsequence(
+            "+failover-paused master p 10.0.0.1 6379 for 3600000 ms"
+                + " reason=\"paused by an operator: racks\"",
+            "-failover-paused master p 10.0.0.1 6379 reason=\"its time is over\"");
+  }
+
+  /** What is left of one after a restart is told by a clock that may have been set back. */
+  @Test
+  void noneIsLongerThanADay() {
+    order(1_000 * HOUR, 5);
+
+    assertThat(saved()).contains(new DurableState.Pause(5, WALL + 24 * HOUR, "racks"));
+    assertThat(subject.primary().restraint().orElseThrow().until()).isEqualTo(24 * HOUR);
+  }
+
+  @Test
+  void anOlderOrderThatComesLateIsNoOrder() {
+    order(HOUR, 0);
+    order(0, 0);
+    order(HOUR, WALL);
+
+    assertThat(subject.primary().restraint()).isEmpty();
+  }
+
+  @Test
+  void onlyForAnOrderedFailoverThereIsAVote() {
+    order(HOUR, 0);
+
+    assertThat(askVote(5, false)).contains(new Reply.DownState(false, "*", 0));
+    assertThat(askVote(6, true)).contains(new Reply.DownState(false, ALICE, 6));
+    order(0, 0);
+    assertThat(askVote(7, false)).contains(new Reply.DownState(false, ALICE, 7));
+  }
+
+  @Test
+  void whoAsksWhetherAFailoverIsPossibleHearsOfIt() {
+    assertThat(new QuorumCheck(3, true, true, subject.primary().restraint()).isPassed()).isTrue();
+    order(HOUR, 0);
+
+    QuorumCheck check = new QuorumCheck(3, true, true, subject.primary().restraint());
+    assertThat(check.isPassed()).isFalse();
+    assertThat(check.text())
+        .isEqualTo(
+            "PAUSED 3 usable Sentinels. No failover begins by itself: paused by an operator:"
+                + " racks");
+  }
+}

@@ -1,0 +1,119 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.machine.Subject;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A replica that was restarted reads again what it had, and until then its primary may have the
+ * only copy: it does not take the place of one that only hangs.
+ */
+final class RestartedReplicaTest {
+
+  private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
+  private static final String STREAM = "b".repeat(40);
+
+  private final Subject subject = Subject.fresh();
+
+  @BeforeEach
+  void bothAreConnectedAndUpToDate() {
+    subject.connect(Subject.PRIMARY);
+    reportPrimary(1_000);
+    subject.connect(REPLICA);
+    reportReplica("1", 1_000);
+  }
+
+  @Test
+  void itIsFitAsLongAsItWasNotRestarted() {
+    reportPrimary(5_000);
+
+    assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
+  }
+
+  @Test
+  void itIsUnfitUntilItHasWhatThePrimaryHad() {
+    reportReplica("2", 10);
+    assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
+
+    subject.pass(1);
+    reportPrimary(5_000);
+    reportReplica("2", 4_999);
+    assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
+
+    reportPrimary(6_000); // What is written after its return does not matter.
+    reportReplica("2", 5_000);
+    assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
+  }
+
+  @Test
+  void itMayReplaceAPrimaryThatIsGone() {
+    reportReplica("2", 10);
+    Effect.Open open = subject.channel(Subject.PRIMARY);
+    subject.feed(
+        new Event.ChannelClosed(open.link(), open.kind(), open.attempt(), Event.Cause.REFUSED));
+
+    assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
+  }
+
+  @Test
+  void itIsFitWhereAnotherHasNoMore() {
+    Endpoint other = new Endpoint("10.0.0.3", 6379);
+    reportPrimary(1_000, "\r\nslave1:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0");
+    subject.connect(other);
+    reportReplica(other, "3", 1_000);
+    reportReplica("2", 999);
+    assertThat(subject.verdicts())
+        .filteredOn(v -> v.replica().equals(REPLICA))
+        .extracting(Account.Verdict::judgement)
+        .containsExactly(Judgement.EXCLUDED);
+
+    reportReplica("2", 1_000);
+    assertThat(subject.verdicts())
+        .extracting(Account.Verdict::judgement)
+        .doesNotContain(Judgement.EXCLUDED);
+  }
+
+  private Judgement judgement() {
+    return subject.verdicts().get(0).judgement();
+  }
+
+  private void reportPrimary(long offset) {
+    reportPrimary(offset, "");
+  }
+
+  private void reportPrimary(long offset, String moreReplicas) {
+    subject.tell(
+        Subject.PRIMARY,
+        "run_id:"
+            + "a".repeat(40)
+            + "\r\nrole:master\r\nslave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0"
+            + moreReplicas
+            + stream(offset));
+  }
+
+  private void reportReplica(String life, long offset) {
+    reportReplica(REPLICA, life, offset);
+  }
+
+  private void reportReplica(Endpoint replica, String life, long offset) {
+    subject.tell(
+        replica,
+        "run_id:"
+            + life.repeat(40)
+            + "\r\nrole:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379"
+            + "\r\nmaster_link_status:up\r\nslave_repl_offset:"
+            + offset
+            + stream(offset));
+  }
+
+  private static String stream(long offset) {
+    return "\r\nmaster_replid:" + STREAM + "\r\nmaster_repl_offset:" + offset;
+  }
+}

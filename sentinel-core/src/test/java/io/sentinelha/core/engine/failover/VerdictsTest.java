@@ -1,0 +1,280 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Account.Verdict;
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.account.Chronicle;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
+import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** For each replica the choice says why it is that one or is not, with the figures. */
+final class VerdictsTest {
+
+  private static final long NOW = 100_000;
+  private static final History STREAM = new History("abcdef0123", "", 900, -1);
+
+  private final Context ctx = new Context(Subject.state(1_000), 26379, new SplittableRandom(1));
+  private final WatchedPrimary primary = primary();
+  private final List<DataNode> replicas = new ArrayList<>();
+  private boolean primaryGone;
+  private boolean offsetFirst;
+
+  private WatchedPrimary primary() {
+    ctx.now = NOW;
+    Directory directory = new Directory(ctx, Chronicle::new);
+    return directory.add(Subject.state(1_000).primaries().get(0));
+  }
+
+  private DataNode replica(Consumer<DataNode> change) {
+    Endpoint address = new Endpoint("10.0.0." + (2 + primary.replicas().size()), 6379);
+    primary.addReplica(address);
+    DataNode node = primary.replica(address).orElseThrow();
+    node.link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
+    node.infoAt = NOW - 20;
+    node.offset = 800;
+    node.runId = "run-" + replicas.size();
+    node.history = Optional.of(new History(STREAM.id(), "", 800, -1));
+    node.follows = Optional.of(Subject.PRIMARY);
+    change.accept(node);
+    replicas.add(node);
+    return node;
+  }
+
+  private List<Verdict> verdicts() {
+    Circumstances circumstances =
+        new Circumstances(
+            NOW,
+            true,
+            2_000,
+            1_000,
+            1_000,
+            10_000,
+            Optional.of(STREAM),
+            true,
+            primaryGone,
+            Long.MAX_VALUE,
+            Set.of(),
+            offsetFirst);
+    return ReplicaSelection.choose(replicas, circumstances).verdicts();
+  }
+
+  private String reason(Consumer<DataNode> change) {
+    replicas.clear();
+    replica(change);
+    Verdict only = verdicts().get(0);
+    assertThat(only.judgement()).isEqualTo(Judgement.EXCLUDED);
+    return only.reason();
+  }
+
+  @Test
+  void everyExclusionIsToldWithItsFigures() {
+    Set<Exclusion> told = EnumSet.noneOf(Exclusion.class);
+    assertThat(reason(r -> r.downSince = NOW - 1_500))
+        .isEqualTo(text(told, Exclusion.DOWN) + ", for 1500 ms");
+    assertThat(reason(r -> r.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
+        .isEqualTo(text(told, Exclusion.DISCONNECTED) + ", last valid answer 0 ms ago");
+    assertThat(reason(r -> r.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
+        .isEqualTo(text(told, Exclusion.SILENT) + ": 5001 ms, 5000 allowed");
+    assertThat(reason(r -> r.priority = 0)).isEqualTo(text(told, Exclusion.PRIORITY_ZERO));
+    assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, Exclusion.LOADING));
+    assertThat(reason(r -> r.isInCluster = true)).isEqualTo(text(told, Exclusion.IN_CLUSTER));
+    assertThat(reason(r -> r.infoAt = NOW - 5_001))
+        .isEqualTo(text(told, Exclusion.INFO_TOO_OLD) + ": 5001 ms ago, 5000 ms allowed");
+    assertThat(reason(r -> r.infoAt = Times.NEVER)).contains("never, 5000 ms allowed");
+    assertThat(reason(r -> r.linkDownMillis = 13_000))
+        .isEqualTo(text(told, Exclusion.LINK_DOWN_TOO_LONG) + ": 13 s, 12 s allowed");
+    assertThat(
+            reason(
+                r -> {
+                  r.linkDownMillis = -1_000;
+                  r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+                }))
+        .isEqualTo(
+            text(told, Exclusion.FOREIGN_DATA)
+                + ": it has stream feedbeef, the primary's is abcdef01");
+    assertThat(
+            reason(
+                r -> {
+                  r.reportedRole = Role.PRIMARY;
+                  r.history = Optional.of(new History("feedbeef99", "", 0, -1));
+                  r.keys = OptionalLong.of(0);
+                }))
+        .isEqualTo(text(told, Exclusion.NO_DATA));
+    assertThat(reason(r -> r.linkDownMillis = -1_000))
+        .isEqualTo(
+            text(told, Exclusion.OLDER_DATA)
+                + ": offset 800; the primary had 900 and has been silent for 2000 ms");
+    assertThat(told).containsExactlyInAnyOrder(Exclusion.values());
+  }
+
+  @Test
+  void olderDataMayTakeOverFromAPrimaryWhoseProcessIsGone() {
+    primaryGone = true;
+    DataNode older = replica(r -> r.linkDownMillis = -1_000);
+    DataNode newer =
+        replica(
+            r -> {
+              r.linkDownMillis = -1_000;
+              r.offset = 850;
+            });
+    assertThat(verdicts())
+        .extracting(Verdict::replica)
+        .containsExactly(newer.address, older.address);
+  }
+
+  @Test
+  void onlyALinkToThisPrimaryVouchesForDataOfAnotherStream() {
+    Consumer<DataNode> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+    replica(foreign);
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+    assertThat(
+            reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
+        .startsWith(Exclusion.OLDER_DATA.text());
+  }
+
+  @Test
+  void whoForgotWhoseDataItHasIsTheLastResort() {
+    primaryGone = true;
+    Consumer<DataNode> forgetful =
+        r -> {
+          r.linkDownMillis = -1_000;
+          r.history = Optional.of(new History("feedbeef99", "", 0, -1));
+          r.keys = OptionalLong.of(7);
+          r.hasFollowed = true;
+        };
+    DataNode chosen = replica(forgetful);
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+    DataNode knowing = replica(r -> r.linkDownMillis = -1_000);
+    assertThat(verdicts())
+        .extracting(Verdict::replica)
+        .containsExactly(knowing.address, chosen.address);
+    assertThat(reason(forgetful.andThen(r -> r.hasFollowed = false)))
+        .startsWith(Exclusion.FOREIGN_DATA.text());
+  }
+
+  @Test
+  void aReplicaThatLeftOutACommandIsPassedOverForACompleteOne() {
+    DataNode incomplete =
+        replica(
+            r -> {
+              r.isIncomplete = true;
+              r.priority = 1;
+            });
+    assertThat(verdicts().get(0).replica()).isEqualTo(incomplete.address);
+    replica(r -> {});
+    assertThat(passedOver())
+        .startsWith("lacks what a command of the primary did that it cannot run");
+  }
+
+  @Test
+  void whoKeptWhatThePrimaryLostGoesFirst() {
+    replica(r -> r.priority = 1);
+    DataNode keeper =
+        replica(
+            r -> {
+              r.keepsMore = true;
+              r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+            });
+    assertThat(verdicts().get(0).replica()).isEqualTo(keeper.address);
+    assertThat(verdicts().get(0).reason()).contains("that the primary came back without");
+  }
+
+  private static String text(Set<Exclusion> told, Exclusion which) {
+    told.add(which);
+    return which.text();
+  }
+
+  @Test
+  void whoIsNotTheBestHearsInWhat() {
+    DataNode best = replica(r -> r.priority = 10);
+    replica(r -> {});
+    Verdict chosen = verdicts().get(0);
+    assertThat(chosen.replica()).isEqualTo(best.address);
+    assertThat(chosen.judgement()).isEqualTo(Judgement.CHOSEN);
+    assertThat(chosen.reason())
+        .isEqualTo("has the primary's data, priority 10, offset 800, report 20 ms old");
+    assertThat(passedOver()).isEqualTo("priority 100, the chosen one has 10 (lower first)");
+  }
+
+  @Test
+  void whoHasMoreGoesBeforePriorityIfAnOperatorWantsThat() {
+    DataNode preferred =
+        replica(
+            r -> {
+              r.priority = 1;
+              r.offset = 700;
+            });
+    DataNode further = replica(r -> {});
+    assertThat(verdicts().get(0).replica()).isEqualTo(preferred.address);
+    offsetFirst = true;
+    assertThat(verdicts().get(0).replica()).isEqualTo(further.address);
+    assertThat(verdicts().get(1).reason()).contains("offset");
+  }
+
+  @Test
+  void lineageOutweighsPriority() {
+    replica(r -> {});
+    replica(
+        r -> {
+          r.priority = 1;
+          r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+        });
+    assertThat(passedOver())
+        .isEqualTo(
+            "not certain that it has the primary's data; the chosen one: has the primary's data");
+  }
+
+  @Test
+  void fewerBytesAreCounted() {
+    replica(r -> r.offset = 750);
+    replica(r -> {});
+    assertThat(passedOver()).isEqualTo("offset 750, the chosen one has 800: 50 bytes more");
+  }
+
+  @Test
+  void equalsAreToldThatTheRunIdDecided() {
+    replica(r -> r.runId = "bbbb");
+    replica(r -> r.runId = "aaaa");
+    assertThat(passedOver())
+        .startsWith("equally good (priority 100, offset 800)")
+        .endsWith("run id aaaa comes before bbbb");
+  }
+
+  private String passedOver() {
+    Verdict second = verdicts().get(1);
+    assertThat(second.judgement()).isEqualTo(Judgement.PASSED_OVER);
+    return second.reason();
+  }
+
+  @Test
+  void theVerdictIsTheChoice() {
+    replica(r -> r.priority = 0);
+    replica(r -> r.offset = 700);
+    replica(r -> {});
+    assertThat(verdicts())
+        .extracting(Verdict::judgement)
+        .containsExactly(Judgement.CHOSEN, Judgement.PASSED_OVER, Judgement.EXCLUDED);
+    assertThat(verdicts().get(0).replica()).isEqualTo(replicas.get(2).address);
+  }
+}

@@ -1,0 +1,55 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.sim.DataServer.Start;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A primary that comes back at once without its data, before its replicas have copied the void. */
+final class ComebackTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(5_000);
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, 20);
+  }
+
+  private static World restarted(long seed, Start with) {
+    World world = World.of(seed, 3, 2, SETTINGS);
+    world.replicate(6_000, 3_000, 1_000);
+    world.addClient(PRIMARY, true, 20);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(12_000 + seed * 100);
+    world.data(1).kill();
+    world.run(100);
+    world.data(1).restart(with);
+    world.run(10_000);
+    return world;
+  }
+
+  /** A race with replicas that begin to copy after a second at most; some copies take no time. */
+  @Test
+  void aReplicaThatStillHasTheDataTakesOver() {
+    long saved =
+        seeds()
+            .mapToObj(seed -> restarted(seed, Start.EMPTY))
+            .filter(world -> world.dataOf(PRIMARY).stream().allMatch(s -> s.data().writes() > 500))
+            .count();
+
+    assertThat(saved).isGreaterThanOrEqualTo(18);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aPrimaryThatHasItsDataStaysWhatItIs(long seed) {
+    World world = restarted(seed, Start.DATA);
+
+    assertThat(world.data(1).isPrimary()).isTrue();
+  }
+}

@@ -1,0 +1,107 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.WriteSafety;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A group that promises to lose no acknowledged write promotes nobody who may lack one. */
+final class LosslessTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2)
+          .withDownAfterMillis(1_000)
+          .withFailoverTimeoutMillis(10_000)
+          .withWriteSafety(WriteSafety.LOSSLESS);
+
+  private final World world = World.of(7, 3, 2, SETTINGS);
+
+  private void settle() {
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000);
+  }
+
+  private List<String> events() {
+    return world.supervisors().stream()
+        .flatMap(s -> s.notices.stream())
+        .map(Notice::event)
+        .toList();
+  }
+
+  @Test
+  void thePrimaryIsGivenTheSettingsOfTheLevel() {
+    settle();
+
+    assertThat(world.data(1).guard()).isEqualTo(SETTINGS.enforcedGuard());
+    assertThat(world.data(1).guard().syncReplicas()).isEqualTo(1);
+  }
+
+  @Test
+  void oneReplicaIsNotEnoughWhileTheOtherMayHaveMore() {
+    settle();
+    world.data(2).powerOff();
+    world.data(1).powerOff();
+    world.run(20_000);
+
+    assertThat(world.data(3).isPrimary()).isFalse();
+    assertThat(events()).contains("-failover-abort-unsafe");
+
+    world.data(2).restart();
+    world.until(
+        "one took over", () -> world.data(2).isPrimary() || world.data(3).isPrimary(), 60_000);
+  }
+
+  @Test
+  void anOperatorsOrderIsCarriedOutAllTheSameAndSaysSo() {
+    settle();
+    world.data(2).powerOff();
+    world.data(1).powerOff();
+    world.run(5_000);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+
+    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
+    assertThat(events()).contains("+failover-unsafe");
+  }
+
+  @Test
+  void aSwitchoverThatCannotBeSureDoesNotTakePlace() {
+    settle();
+    world.data(2).powerOff();
+    List<Reply> replies = new ArrayList<>();
+    world
+        .supervisor(1)
+        .ask(id -> new Event.Switchover(id, PRIMARY, Optional.empty(), 10_000), replies::add);
+    world.run(15_000);
+
+    assertThat(replies).singleElement().isInstanceOf(Reply.Refused.class);
+    assertThat(world.data(1).isPrimary()).isTrue();
+    world.until("the other follows again", () -> world.data(3).isLinked(), 10_000);
+  }
+
+  @Test
+  void whoeverWasCutOffByALeaderThatDiedFollowsAgain() {
+    settle();
+    world.data(1).pause();
+    world.until("somebody leads", () -> events().contains("+elected-leader"), 10_000);
+    world.until("a replica is cut off", () -> world.data(2).isFenced(), 1_000);
+    world.supervisors().stream()
+        .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
+        .findFirst()
+        .orElseThrow()
+        .kill();
+    world.data(1).resume();
+
+    world.until(
+        "both are linked to one primary",
+        () -> world.servers().stream().filter(DataServer::isLinked).count() == 2,
+        30_000);
+  }
+}

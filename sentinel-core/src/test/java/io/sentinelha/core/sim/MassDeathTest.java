@@ -1,0 +1,126 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.PrimarySettings;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All data nodes were down, one after the other, and the last one took writes to the end. */
+final class MassDeathTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(40_000);
+
+  private static final int LAST_WRITE = 1_000_003;
+
+  private final World world = World.of(7, 3, 2, SETTINGS);
+  private DataServer newest;
+  private DataServer middle;
+  private DataServer oldest;
+
+  @BeforeEach
+  void everyNodeDiesWithNewerDataThanTheOneBefore() {
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000);
+    oldest = world.data(1);
+    oldest.write(LAST_WRITE - 2);
+    world.run(1_000);
+    oldest.kill();
+    world.until(
+        "a new primary", () -> world.allName(world.data(2)) || world.allName(world.data(3)), 9_000);
+    newest = world.allName(world.data(2)) ? world.data(2) : world.data(3);
+    middle = newest == world.data(2) ? world.data(3) : world.data(2);
+    world.until("the other follows", middle::isLinked, 9_000);
+    newest.write(LAST_WRITE - 1);
+    world.run(1_000);
+    middle.kill();
+    newest.write(LAST_WRITE);
+    world.run(1_000);
+    newest.kill();
+    world.run(5_000);
+  }
+
+  /** Newest, middle and oldest, by their first letters. */
+  private void start(String order, long apart) {
+    for (int i = 0; i < order.length(); i++) {
+      switch (order.charAt(i)) {
+        case 'n' -> newest.restart();
+        case 'm' -> middle.restart();
+        default -> oldest.restart();
+      }
+      world.run(apart);
+    }
+  }
+
+  private boolean allHave(int write) {
+    return world.servers().stream().allMatch(s -> s.isRunning() && s.data().contains(write));
+  }
+
+  private boolean said(String event) {
+    return world.supervisors().stream()
+        .flatMap(s -> s.notices.stream())
+        .map(Notice::event)
+        .anyMatch(event::equals);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nmo, 4000", "nom, 4000", "mno, 4000", "mon, 4000", "omn, 4000", "onm, 4000",
+    "nmo, 300", "nom, 300", "mno, 300", "mon, 300", "omn, 300", "onm, 300",
+    "mon, 15000", "omn, 15000"
+  })
+  void whoHasTheNewestDataWinsInWhateverOrderTheyComeBack(String order, long apart) {
+    start(order, apart);
+
+    world.until("all have everything", () -> allHave(LAST_WRITE), 30_000);
+    assertThat(newest.isPrimary()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nmo", "nom", "mno", "mon", "omn", "onm"})
+  void soItIsWhenTheSupervisorsWereDownAsWell(String order) {
+    List<Supervisor> supervisors = world.supervisors();
+    supervisors.forEach(Host::kill);
+    world.run(5_000);
+    supervisors.forEach(Host::restart);
+    world.run(500);
+    start(order, 4_000);
+
+    world.until("all have everything", () -> allHave(LAST_WRITE), 30_000);
+    assertThat(newest.isPrimary()).isTrue();
+  }
+
+  @Test
+  void itIsNotWaitedForForEver() {
+    oldest.restart();
+    world.run(4_000);
+    middle.restart();
+    world.run(30_000);
+    assertThat(middle.isPrimary()).isFalse();
+    assertThat(said("+failover-held-back")).isTrue();
+
+    world.until("the better one took over", () -> world.allName(middle), 20_000);
+    newest.restart();
+    world.until("it follows", () -> newest.isLinked(), 30_000);
+    assertThat(said("+loss")).isTrue();
+  }
+
+  @Test
+  void anOperatorNeedNotWait() {
+    middle.restart();
+    world.run(5_000);
+    assertThat(middle.isPrimary()).isFalse();
+
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+
+    world.until("it took over", () -> world.allName(middle), 5_000);
+  }
+}

@@ -1,0 +1,188 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Farewell;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.whatif.Forecast;
+import io.sentinelha.core.whatif.WhatIf;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** SENTINEL PAUSE and RESUME in a group: no failover but by order, until the time is over. */
+final class PauseTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(10_000);
+  private static final long PAUSE_MILLIS = 20_000;
+
+  private final List<Reply> replies = new ArrayList<>();
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, 10);
+  }
+
+  private static World acquainted(long seed, PrimarySettings settings) {
+    World world = World.of(seed, 3, 2, settings);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000 + seed % 1_000);
+    return world;
+  }
+
+  private void order(World world, int supervisor, long millis) {
+    world
+        .supervisor(supervisor)
+        .ask(id -> new Event.PauseFailovers(id, PRIMARY, millis, 0, 0, "new racks"), replies::add);
+    world.run(500);
+  }
+
+  private static int promotions(World world) {
+    return world.servers().stream().mapToInt(s -> s.promotions).sum();
+  }
+
+  private static boolean isPaused(World world, int supervisor) {
+    return world.supervisor(supervisor).primary(PRIMARY).restraint().isPresent();
+  }
+
+  private static List<String> events(World world, int supervisor) {
+    return world.supervisor(supervisor).notices.stream().map(Notice::event).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aPausedPrimaryThatDiesIsReplacedWhenTheTimeIsOver(long seed) {
+    World world = acquainted(seed, SETTINGS);
+    order(world, 1, PAUSE_MILLIS);
+    long begin = world.scheduler.now();
+    assertThat(replies).containsExactly(new Reply.Told("Paused at 3 of 3 supervisors"));
+
+    world.data(1).kill();
+    world.run(PAUSE_MILLIS - 1_000);
+
+    assertThat(promotions(world)).isZero();
+    for (int i = 1; i <= 3; i++) {
+      assertThat(events(world, i))
+          .contains("+failover-paused", "+odown", "+failover-held-back")
+          .doesNotContain("+try-failover", "-failover-paused");
+    }
+    world.until("a new primary", () -> promotions(world) == 1, 5_000);
+    assertThat(world.scheduler.now() - begin).isGreaterThanOrEqualTo(PAUSE_MILLIS - 500);
+    assertThat(events(world, 2)).contains("-failover-paused");
+
+    world.run(3_000);
+    assertThat(world.supervisors().stream().flatMap(s -> s.accounts.stream()))
+        .flatExtracting(Account::timeline)
+        .filteredOn(moment -> moment.what() == Account.What.HELD_BACK)
+        .extracting(Account.Moment::details)
+        .contains("paused by an operator: new racks");
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void anySupervisorEndsItForAll(long seed) {
+    World world = acquainted(seed, SETTINGS);
+    order(world, 1, PAUSE_MILLIS);
+    world.data(1).kill();
+    world.run(5_000);
+    assertThat(promotions(world)).isZero();
+
+    order(world, 3, 0);
+
+    assertThat(replies.get(1)).isEqualTo(new Reply.Told("Resumed at 3 of 3 supervisors"));
+    world.until("a new primary", () -> promotions(world) == 1, 1_000);
+  }
+
+  @Test
+  void whoWasAwayLearnsOfThePauseAndOfItsEnd() {
+    World world = acquainted(1, SETTINGS);
+    world.supervisor(3).kill();
+    world.run(2_000);
+    order(world, 1, 10 * PAUSE_MILLIS);
+    assertThat(replies)
+        .containsExactly(
+            new Reply.Told(
+                "Paused at 2 of 3 supervisors; the others hear of it when they can be reached"));
+    world.supervisor(3).restart();
+    world.until("it knows of the pause", () -> isPaused(world, 3), 10_000);
+
+    world.supervisor(2).kill();
+    world.run(2_000);
+    order(world, 1, 0);
+    world.supervisor(2).restart();
+    world.run(10_000);
+
+    assertThat(List.of(isPaused(world, 1), isPaused(world, 2), isPaused(world, 3)))
+        .containsOnly(false);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void ordersAreCarriedOutMeanwhile(long seed) {
+    World world = acquainted(seed, SETTINGS);
+    order(world, 1, 10 * PAUSE_MILLIS);
+
+    world
+        .supervisor(2)
+        .ask(id -> new Event.Switchover(id, PRIMARY, Optional.empty(), 5_000), replies::add);
+    world.run(5_000);
+    assertThat(replies).last().isEqualTo(Reply.OK);
+    assertThat(promotions(world)).isEqualTo(1);
+    world.run(5_000);
+
+    world.supervisor(3).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
+    world.until("a new primary", () -> promotions(world) == 2, 5_000);
+  }
+
+  @Test
+  void aPrimaryThatStopsMeanwhileIsToStayThePrimary() {
+    World world = acquainted(1, SETTINGS);
+    order(world, 1, 10 * PAUSE_MILLIS);
+    world.data(1).askToLeave(new Farewell(world.supervisor(2).runId(), PRIMARY));
+    world.run(3_000);
+
+    assertThat(events(world, 2)).contains("-switchover-abort").doesNotContain("+switchover");
+  }
+
+  @Test
+  void aForecastKnowsWhetherThePauseIsOverInTime() {
+    World world = acquainted(1, SETTINGS);
+    order(world, 1, PAUSE_MILLIS);
+    assertThat(forecast(world)).isEqualTo(Forecast.Outcome.PAUSED);
+
+    world.run(PAUSE_MILLIS - 1_000); // It will be over when the silence is long enough.
+    assertThat(isPaused(world, 1)).isTrue();
+    assertThat(forecast(world)).isEqualTo(Forecast.Outcome.PROMOTION);
+  }
+
+  private static Forecast.Outcome forecast(World world) {
+    Supervisor asked = world.supervisor(1);
+    return WhatIf.of(asked.view(), PRIMARY, asked.localNow()).orElseThrow().outcome();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void afterAFailoverTheNextOneWaits(long seed) {
+    World world = acquainted(seed, SETTINGS.withFailoverCooldownMillis(PAUSE_MILLIS));
+    world.data(1).kill();
+    world.until("a new primary", () -> promotions(world) == 1, 3_000);
+    world.run(3_000);
+    DataServer second = world.data(2).promotions == 1 ? world.data(2) : world.data(3);
+    world.data(1).restart();
+    world.run(5_000);
+
+    second.kill();
+    world.run(PAUSE_MILLIS / 2 - 1_000);
+    assertThat(promotions(world)).isEqualTo(1);
+    world.until("the next primary", () -> promotions(world) == 2, PAUSE_MILLIS / 2 + 2_000);
+  }
+}

@@ -1,0 +1,193 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** SENTINEL SWITCHOVER under writes: all are kept, or everything stays as it was. */
+final class SwitchoverTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(10_000);
+  private static final long TIMEOUT_MILLIS = 2_000;
+  private static final int WRITERS = 3;
+  private static final int WRITE_EVERY_MILLIS = 5;
+
+  private final List<Integer> acknowledged = new ArrayList<>();
+  private final List<Reply> replies = new ArrayList<>();
+  private long lastWrite;
+  private long longestPause;
+
+  static LongStream seeds() {
+    return LongStream.rangeClosed(1, 30);
+  }
+
+  private World busy(long seed) {
+    World world = World.of(seed, 3, 2, SETTINGS);
+    for (int i = 0; i < WRITERS; i++) {
+      world.addClient(PRIMARY, true, WRITE_EVERY_MILLIS);
+    }
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000 + seed % 1_000);
+    lastWrite = world.scheduler.now();
+    world.observe(
+        new Observer() {
+          @Override
+          public void acknowledged(int write) {
+            acknowledged.add(write);
+            longestPause = Math.max(longestPause, world.scheduler.now() - lastWrite);
+            lastWrite = world.scheduler.now();
+          }
+        });
+    return world;
+  }
+
+  private void order(World world, Optional<Endpoint> to) {
+    world
+        .supervisor(1)
+        .ask(id -> new Event.Switchover(id, PRIMARY, to, TIMEOUT_MILLIS), replies::add);
+  }
+
+  private static List<DataServer> primaries(World world) {
+    return world.dataOf(PRIMARY).stream().filter(s -> s.isAlive() && s.isPrimary()).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theReplicaThatWasAskedForTakesOverWithEveryWrite(long seed) {
+    World world = busy(seed);
+    DataServer wanted = world.data(2 + (int) (seed % 2));
+    order(world, Optional.of(wanted.address));
+    world.until("it is the primary", () -> world.allName(wanted), 2_000);
+    world.run(3_000);
+
+    assertThat(replies).containsExactly(Reply.OK);
+    assertThat(primaries(world)).containsExactly(wanted);
+    BitSet kept = new BitSet();
+    wanted.data().mark(kept);
+    assertThat(acknowledged).allMatch(kept::get);
+    assertThat(longestPause).isLessThan(300);
+    assertThat(events(world)).contains("+switchover", "+elected-leader", "+switch-master");
+  }
+
+  /** Then nothing is left to do once the former primary is told. */
+  @Test
+  void withOneReplicaTheEndIsToldToo() {
+    World world = World.of(1, 3, 1, SETTINGS);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000);
+    order(world, Optional.empty());
+    world.run(5_000);
+
+    assertThat(primaries(world)).containsExactly(world.data(2));
+    assertThat(replies).containsExactly(Reply.OK);
+  }
+
+  private static List<String> events(World world) {
+    return world.supervisor(1).notices.stream().map(Notice::event).toList();
+  }
+
+  @Test
+  void withoutAMajorityNothingHappens() {
+    World world = busy(1);
+    world.supervisor(2).kill();
+    world.supervisor(3).kill();
+    order(world, Optional.empty());
+    world.run(4_000);
+
+    assertThat(replies).hasSize(1);
+    assertThat(replies.get(0)).isInstanceOf(Reply.Refused.class);
+    assertThat(primaries(world)).containsExactly(world.data(1));
+    assertThat(longestPause).isLessThan(100);
+  }
+
+  @Test
+  void whatCannotBePromotedIsRefusedAtOnce() {
+    World world = busy(1);
+    order(world, Optional.of(world.data(1).address));
+    world.data(2).setPriority(0);
+    world.run(11_000); // Reported.
+    order(world, Optional.of(world.data(2).address));
+    world.run(100);
+
+    assertThat(replies).hasSize(2).allMatch(reply -> reply.toString().contains("NOGOODSLAVE"));
+    assertThat(events(world)).doesNotContain("+try-failover");
+  }
+
+  @Test
+  void whoWaitsIsToldWhenThePrimaryIsWatchedNoMore() {
+    World world = busy(1);
+    order(world, Optional.empty());
+    world.supervisor(1).ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
+    world.run(3_000);
+    assertThat(replies).hasSize(1);
+    assertThat(replies.get(0).toString()).contains("not watched any more");
+  }
+
+  private enum Fault {
+    TARGET_DIES,
+    LEADER_DIES,
+    PRIMARY_DIES,
+    PRIMARY_IS_CUT_FROM_TARGET,
+    LEADER_IS_CUT_FROM_TARGET,
+    LEADER_IS_CUT_FROM_PRIMARY;
+
+    void strike(World world) {
+      DataServer target = world.data(2);
+      Supervisor leader = world.supervisor(1);
+      switch (this) {
+        case TARGET_DIES -> target.kill();
+        case LEADER_DIES -> leader.kill();
+        case PRIMARY_DIES -> world.data(1).kill();
+        case PRIMARY_IS_CUT_FROM_TARGET -> world.network.cut(world.data(1), target);
+        case LEADER_IS_CUT_FROM_TARGET -> world.network.cut(leader, target);
+        case LEADER_IS_CUT_FROM_PRIMARY -> world.network.cut(leader, world.data(1));
+      }
+    }
+  }
+
+  /** Every few milliseconds of a switchover have their fault. */
+  @ParameterizedTest
+  @EnumSource(Fault.class)
+  void whateverFailsWhenever(Fault fault) {
+    for (int moment = 0; moment < 200; moment += 4) {
+      acknowledged.clear();
+      replies.clear();
+      World world = busy(moment + 1);
+      order(world, Optional.of(world.data(2).address));
+      world.run(moment);
+      fault.strike(world);
+      world.run(5_000);
+      world.network.heal();
+      world.run(10_000);
+
+      String when = fault + " after " + moment + " ms";
+      assertThat(primaries(world)).as(when).hasSize(1);
+      int before = acknowledged.size();
+      world.run(1_000);
+      assertThat(acknowledged.size()).as(when).isGreaterThan(before + 50);
+      if (fault != Fault.LEADER_DIES) {
+        assertThat(replies).as(when).hasSize(1);
+      }
+      if (fault != Fault.PRIMARY_DIES) {
+        BitSet kept = new BitSet();
+        primaries(world).get(0).data().mark(kept);
+        assertThat(acknowledged.stream().filter(write -> !kept.get(write))).as(when).isEmpty();
+      }
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.sentinelha.core.sim.cluster;
+
+import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
+import static io.sentinelha.core.sim.cluster.Scene.members;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.quorum.roster.ClusterNode;
+import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.quorum.roster.Rules;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who stays away is removed, by those who may. */
+final class CleanTest {
+
+  private static final Rules CLEANING = new Rules(false, 1, 1_000, 2_000, 20_000, 3);
+
+  private final Scene scene = new Scene();
+  private final ClusterWorld world = scene.world;
+
+  @Test
+  void c1C2WhoStaysDownIsRemovedButNotBelowThree() {
+    List<Node> n = scene.joined(4, CLEANING);
+    n.get(3).stop();
+    world.run(18_000);
+    assertThat(members(n.get(0))).hasSize(4);
+    world.run(14_000);
+    assertThat(members(n.get(0))).hasSize(3);
+    n.get(2).stop();
+    world.run(60_000);
+    assertThat(members(n.get(0))).hasSize(3);
+  }
+
+  @Test
+  void c3WhereItIsOffNobodyIsRemoved() {
+    List<Node> n = scene.joined(4, MANUAL);
+    n.get(3).stop();
+    world.run(1_000_000);
+    assertThat(members(n.get(0))).hasSize(4);
+  }
+
+  @Test
+  void c4OnlyTheMajorityRemovesAndTheOthersComeBack() {
+    List<Node> n = scene.joined(5, CLEANING);
+    world.cut(n.subList(0, 3), n.subList(3, 5));
+    world.run(100_000);
+    assertThat(members(n.get(0))).hasSize(3);
+    assertThat(members(n.get(4))).hasSize(5);
+    world.mend();
+    n.forEach(node -> scene.search(node, List.of()));
+    world.run(20_000);
+    assertThat(n).allSatisfy(node -> assertThat(members(node)).hasSize(5));
+  }
+
+  @Test
+  void c5NeitherOneNorTwoOfThreeRemoveAnybody() {
+    List<Node> n = scene.joined(3, CLEANING);
+    world.cut(n.subList(0, 1), n.subList(1, 3));
+    world.run(100_000);
+    assertThat(n).allSatisfy(node -> assertThat(members(node)).hasSize(3));
+  }
+
+  @Test
+  void c6NoHalfRemovesTheOther() {
+    List<Node> n = scene.joined(4, new Rules(false, 1, 1_000, 2_000, 20_000, 1));
+    n.forEach(node -> node.quorum = 1);
+    world.cut(n.subList(0, 2), n.subList(2, 4));
+    world.run(100_000);
+    assertThat(n).allSatisfy(node -> assertThat(members(node)).hasSize(4));
+  }
+
+  @Test
+  void c7WhomOneAloneDoesNotHearIsNotRemoved() {
+    List<Node> n = scene.joined(4, CLEANING);
+    world.cut(n.subList(0, 1), n.subList(3, 4));
+    world.run(100_000);
+    assertThat(n).allSatisfy(node -> assertThat(members(node)).hasSize(4));
+    assertThat(n.get(0).cluster().status().members().get(3).isRunning()).isFalse();
+  }
+
+  @Test
+  void c8WhoWasPausedRemovesNobody() {
+    List<Node> n = scene.joined(4, CLEANING);
+    ClusterNode paused = n.get(0).cluster();
+    n.get(0).process = Optional.empty();
+    world.run(60_000);
+    assertThat(members(n.get(1))).hasSize(3);
+    n.get(0).process = Optional.of(paused);
+    paused.tick(world.now);
+    n.get(0).carryOut();
+    assertThat(paused.roster().members()).hasSize(4);
+    world.run(100);
+    assertThat(members(n.get(1))).hasSize(3);
+  }
+
+  @Test
+  void c9WhoReturnsInTimeHasTheWholeTimeAgain() {
+    List<Node> n = scene.joined(4, CLEANING);
+    for (int i = 0; i < 5; i++) {
+      n.get(3).stop();
+      world.run(18_000);
+      n.get(3).start();
+      world.run(2_000);
+    }
+    n.get(3).stop();
+    world.run(18_000);
+    assertThat(members(n.get(0))).hasSize(4);
+    world.run(14_000);
+    assertThat(members(n.get(0))).hasSize(3);
+  }
+
+  @Test
+  void c10NobodyIsRemovedDuringAFailover() {
+    List<Node> n = scene.joined(4, CLEANING);
+    n.get(0).failingOver = true;
+    n.get(3).stop();
+    world.run(100_000);
+    assertThat(members(n.get(0))).hasSize(4);
+    n.get(0).failingOver = false;
+    world.run(6_000);
+    assertThat(members(n.get(0))).hasSize(3);
+  }
+
+  /** Nothing but the age of two who are alone is told by the clock on the wall. */
+  @ParameterizedTest
+  @ValueSource(ints = {-3_600_000, 3_600_000})
+  void c11TheTimeOfDayDoesNotMatter(int step) {
+    List<Node> n = scene.joined(4, CLEANING);
+    Roster before = n.get(0).roster();
+    n.get(0).born += step;
+    world.run(100_000);
+    assertThat(n).allSatisfy(node -> assertThat(node.roster()).isEqualTo(before));
+  }
+
+  @Test
+  void c12WhereItIsTurnedOnItCountsAtOnce() {
+    List<Node> n = scene.joined(4, MANUAL);
+    n.get(3).stop();
+    world.run(60_000);
+    n.subList(0, 3).forEach(node -> node.cluster().setRules(CLEANING));
+    world.run(1_000);
+    assertThat(members(n.get(0))).hasSize(3);
+  }
+
+  @Test
+  void c13AsManyStayAsAMastersQuorumAsksFor() {
+    List<Node> n = scene.joined(4, CLEANING);
+    n.forEach(node -> node.quorum = 4);
+    n.get(3).stop();
+    world.run(100_000);
+    assertThat(members(n.get(0))).hasSize(4);
+  }
+}

@@ -1,0 +1,445 @@
+package io.sentinelha.core.sim.cluster;
+
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.roster.ClusterNode;
+import io.sentinelha.quorum.roster.Letter;
+import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.quorum.roster.Output;
+import io.sentinelha.quorum.roster.Refusal;
+import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.quorum.roster.Rules;
+import io.sentinelha.quorum.roster.Saved;
+import io.sentinelha.quorum.roster.Surroundings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Nodes under a virtual clock, in a network that loses and delays what it carries. They elect
+ * leaders all the time; each step is held against what must never happen.
+ */
+final class ClusterWorld {
+
+  private record Event(long at, long order, Runnable what) {}
+
+  private record Vote(String cluster, long electorate, Epoch epoch) {}
+
+  /** One supervisor: what is on its disk, and what runs. */
+  final class Node implements Surroundings {
+    final Member self;
+    final Rules rules;
+    long born;
+    Saved disk = Saved.NOTHING;
+
+    /** The highest that it knows of; never forgotten. */
+    Epoch epoch = Epoch.ZERO;
+
+    /** Of its last vote for the master; forgotten with the master. */
+    Epoch voted = Epoch.ZERO;
+
+    Optional<ClusterNode> process = Optional.empty();
+    final SortedMap<String, String> shared = new TreeMap<>();
+    final Map<Long, String> answers = new HashMap<>();
+    final List<String> news = new ArrayList<>();
+    int quorum = 2;
+    boolean failingOver;
+    int life;
+    private Optional<Vote> standing = Optional.empty();
+    private final Set<String> votes = new HashSet<>();
+
+    Node(Member self, Rules rules, long born) {
+      this.self = self;
+      this.rules = rules;
+      this.born = born;
+    }
+
+    ClusterNode cluster() {
+      return process.orElseThrow();
+    }
+
+    Roster roster() {
+      return cluster().roster();
+    }
+
+    boolean runs() {
+      return process.isPresent();
+    }
+
+    void start() {
+      life++;
+      note(this + " " + self.id() + " starts");
+      process = Optional.of(new ClusterNode(self, rules, disk, this, random, now));
+      disk = cluster().saved();
+      if (roster().exists() || disk.isOut()) { // It may have been killed before it did that.
+        shared.clear();
+        shared.putAll(roster().shared());
+      }
+      tick(life);
+    }
+
+    /** Unless another one has its place by now. */
+    private void comeBack() {
+      if (nodes.get(self.id()) == this) {
+        start();
+      }
+    }
+
+    void stop() {
+      note(this + " " + self.id() + " stops");
+      process = Optional.empty();
+      standing = Optional.empty();
+    }
+
+    /** A new disk and a new id, with the old name. */
+    Node reborn(String id) {
+      return new Node(new Member(self.name(), id), rules, now);
+    }
+
+    private void tick(int ofLife) {
+      if (runs() && life == ofLife) {
+        cluster().tick(now);
+        carryOut();
+        at(now + 100, () -> tick(ofLife));
+      }
+    }
+
+    /** Saves, then does what there is to do: a crash may come before each of it. */
+    void carryOut() {
+      List<Output> outputs = cluster().drain();
+      Saved saved = cluster().saved();
+      if (!saved.equals(disk) && dies()) {
+        return;
+      }
+      disk = saved;
+      check(this);
+      for (Output output : outputs) {
+        if (dies()) {
+          return;
+        }
+        carryOut(output);
+      }
+    }
+
+    private boolean dies() {
+      moments++;
+      boolean isFatal = moments == fatalMoment;
+      if (isFatal || (crashes > 0 && random.nextInt(crashes) == 0)) {
+        stop();
+        at(now + (isFatal ? downMillis : random.nextInt(3_000)), this::comeBack);
+        return true;
+      }
+      return false;
+    }
+
+    private void carryOut(Output output) {
+      if (output instanceof Output.Send send) {
+        carry(this, send.to(), () -> find(send.to()).ifPresent(to -> to.hear(send.letter())));
+        return;
+      }
+      note(this + " " + self.id() + " " + output);
+      if (output instanceof Output.Answer answer) {
+        answers.put(
+            answer.request(), answer.refusal().map(Refusal::name).orElse("OK") + answer.words());
+      } else if (output instanceof Output.Installed installed) {
+        standing = Optional.empty();
+        if (installed.anew()) {
+          shared.clear();
+          voted = Epoch.ZERO;
+        }
+        shared.putAll(installed.roster().shared());
+      } else if (output instanceof Output.News some) {
+        news.add(some.event());
+      }
+    }
+
+    private void hear(Letter letter) {
+      if (runs()) {
+        cluster().hear(now, letter);
+        carryOut();
+      }
+    }
+
+    void stand() {
+      if (!runs() || !roster().exists()) {
+        return;
+      }
+      Epoch next = epoch.next(); // Whatever the others have seen meanwhile.
+      Vote asked = new Vote(roster().cluster(), roster().electorate(), next);
+      standing = Optional.of(asked);
+      votes.clear();
+      roster().members().stream()
+          .map(Member::id)
+          .flatMap(id -> Optional.ofNullable(nodes.get(id)).stream())
+          .forEach(node -> carry(this, node, () -> node.asked(this, asked)));
+      roster().plain().stream()
+          .flatMap(id -> Optional.ofNullable(plain.get(id)).stream())
+          .forEach(
+              other ->
+                  carry(
+                      this.toString(),
+                      other.id,
+                      () -> {
+                        if (other.votes(next)) {
+                          carry(other.id, this.toString(), () -> given(other.id, asked));
+                        }
+                      }));
+    }
+
+    private void vote(Epoch in) {
+      if (!in.isAfter(epoch)) {
+        throw broken("one vote for each epoch", this + " votes again in " + in);
+      }
+      voted = in;
+      epoch = in;
+    }
+
+    private void asked(Node candidate, Vote vote) {
+      if (runs()
+          && vote.epoch().isAfter(voted)
+          && cluster().mayVote(candidate.self.id(), vote.electorate(), vote.epoch())) {
+        vote(vote.epoch());
+        carry(this, candidate, () -> candidate.given(self.id(), vote));
+      }
+    }
+
+    /**
+     * A redis-sentinel asks; it knows nothing of lists. Who has left watches the master no more.
+     */
+    boolean votesFor(PlainVoter candidate, Epoch asked) {
+      boolean votes =
+          runs()
+              && roster().cluster().equals(candidate.cluster)
+              && asked.isAfter(voted)
+              && cluster().mayVote(candidate.id, 0, asked);
+      if (votes) {
+        vote(asked);
+      }
+      return votes;
+    }
+
+    private void given(String by, Vote vote) {
+      if (runs() && standing.equals(Optional.of(vote))) {
+        votes.add(by);
+        int voters = roster().members().size() + roster().plain().size();
+        if (votes.size() >= Ballot.majority(voters)) {
+          elected(self.id(), vote.cluster(), vote.epoch());
+        }
+      }
+    }
+
+    @Override
+    public Epoch voted() {
+      return epoch;
+    }
+
+    @Override
+    public boolean isFailingOver() {
+      return failingOver;
+    }
+
+    @Override
+    public int highestQuorum() {
+      return quorum;
+    }
+
+    @Override
+    public SortedMap<String, String> shared() {
+      return shared;
+    }
+
+    @Override
+    public long born() {
+      return born;
+    }
+
+    @Override
+    public String host() {
+      return self.name().host();
+    }
+
+    @Override
+    public int port() {
+      return 26_379;
+    }
+
+    @Override
+    public String toString() {
+      return self.name().name();
+    }
+  }
+
+  final Random random;
+  final SortedMap<String, Node> nodes = new TreeMap<>();
+
+  /** Redis-sentinels in the group, by id. */
+  final SortedMap<String, PlainVoter> plain = new TreeMap<>();
+
+  long now;
+
+  /** A process is killed in one of so many moments; 0 for never. */
+  int crashes;
+
+  /** How often a process could have been killed with a difference for somebody. */
+  int moments;
+
+  /** Which of these moments is the last one of a process, which then starts again. */
+  int fatalMoment;
+
+  int downMillis;
+  int lossPercent;
+  int elections;
+
+  /** Who was elected, by cluster and epoch. */
+  final Map<String, String> leaders = new HashMap<>();
+
+  /** What has happened, in words. */
+  final List<String> lines = new ArrayList<>();
+
+  private final long seed;
+  private final PriorityQueue<Event> events =
+      new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::order));
+  private final Set<String> cuts = new TreeSet<>();
+  private final Map<String, String> versions = new HashMap<>();
+  private long order;
+
+  ClusterWorld(long seed) {
+    this.seed = seed;
+    this.random = new Random(seed);
+  }
+
+  /** A node with the id {@code a}, {@code b} and so on, called sup1, sup2. */
+  Node add(int number, Rules rules) {
+    String id = Character.toString('a' + number - 1);
+    Node node =
+        new Node(
+            new Member(new NodeName("sup" + number, "10.0.0." + number, 0), id), rules, number);
+    nodes.put(id, node);
+    return node;
+  }
+
+  void replace(Node old, Node by) {
+    old.stop();
+    nodes.remove(old.self.id());
+    nodes.put(by.self.id(), by);
+  }
+
+  void at(long when, Runnable what) {
+    events.add(new Event(when, order++, what));
+  }
+
+  void note(String what) {
+    lines.add(String.format("%8.3f %s", now / 1e3, what));
+  }
+
+  void run(long millis) {
+    long end = now + millis;
+    while (!events.isEmpty() && events.peek().at() <= end) {
+      Event event = events.poll();
+      now = event.at();
+      event.what().run();
+    }
+    now = end;
+  }
+
+  void elected(String who, String cluster, Epoch epoch) {
+    elections++;
+    note(who + " is elected in " + epoch + " of " + cluster);
+    String other = leaders.putIfAbsent(cluster + " " + epoch, who);
+    if (other != null && !other.equals(who)) {
+      throw broken("one leader for each epoch", other + " and " + who);
+    }
+  }
+
+  private Optional<Node> find(NodeName name) {
+    return nodes.values().stream().filter(n -> n.self.name().equals(name)).findFirst();
+  }
+
+  private void carry(Node from, NodeName to, Runnable arrival) {
+    find(to).ifPresent(node -> carry(from, node, arrival));
+  }
+
+  private void carry(Node from, Node to, Runnable arrival) {
+    if (to != null) {
+      carry(from.toString(), to.toString(), arrival);
+    }
+  }
+
+  void carry(String from, String to, Runnable arrival) {
+    if (random.nextInt(100) < lossPercent) {
+      return;
+    }
+    at(
+        now + 1 + random.nextInt(20),
+        () -> {
+          if (!cuts.contains(from + ">" + to)) {
+            arrival.run();
+          }
+        });
+  }
+
+  /** Nothing gets from one side to the other, in neither direction. */
+  void cut(List<?> one, List<?> other) {
+    note("cut: " + one + " | " + other);
+    for (Object a : one) {
+      for (Object b : other) {
+        cuts.add(a + ">" + b);
+        cuts.add(b + ">" + a);
+      }
+    }
+  }
+
+  /** Nothing gets from one to the other, but all that goes the other way. */
+  void silence(Node from, Node to) {
+    note("cut: " + from + " > " + to);
+    cuts.add(from + ">" + to);
+  }
+
+  void mend() {
+    note("no cuts");
+    cuts.clear();
+  }
+
+  private void check(Node node) {
+    Roster roster = node.roster();
+    if (!roster.exists()) {
+      return;
+    }
+    if (!roster.has(node.self.id())) {
+      throw broken("nobody acts by a list without itself", node.toString());
+    }
+    plain.values().forEach(other -> other.hears(node));
+    String list = roster.members() + " " + roster.plain() + " " + roster.shared();
+    String other = versions.putIfAbsent(roster.cluster() + " " + roster.version(), list);
+    if (other != null && !other.equals(list)) {
+      throw broken("one list for each version", roster.version() + ": " + other + " and " + list);
+    }
+  }
+
+  Broken broken(String rule, String how) {
+    return new Broken(rule, "seed " + seed + ", t=" + now + " ms: " + rule + ": " + how);
+  }
+
+  /** A rule was broken. */
+  static final class Broken extends AssertionError {
+    private static final long serialVersionUID = 1;
+
+    final String rule;
+
+    Broken(String rule, String message) {
+      super(message);
+      this.rule = rule;
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.sentinelha.core.sim.cluster;
+
+import static io.sentinelha.core.sim.cluster.Scene.members;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.quorum.roster.Rules;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Those who find each other become one cluster. */
+final class DiscoveryTest {
+
+  private static final Rules SEARCHING = new Rules(true, 2, 1_000, 2_000, 0, 3);
+
+  private final Scene scene = new Scene();
+  private final ClusterWorld world = scene.world;
+
+  /** They start together, and each finds those again and again. */
+  private List<Node> start(int count, int found) {
+    List<Node> n = scene.start(count, SEARCHING);
+    n.forEach(node -> scene.search(node, names(n.subList(0, found))));
+    return n;
+  }
+
+  private static List<NodeName> names(List<Node> nodes) {
+    return nodes.stream().map(node -> node.self.name()).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
+  void st1SeedsThatStartTogetherBecomeOneCluster(int seed) {
+    Scene fresh = new Scene(seed);
+    List<Node> n = fresh.start(3, SEARCHING);
+    n.forEach(node -> fresh.search(node, names(n)));
+    fresh.world.run(15_000);
+    assertThat(n).allSatisfy(node -> assertThat(node.roster().members()).hasSize(3));
+    assertThat(n.get(1).roster()).isEqualTo(n.get(0).roster()).isEqualTo(n.get(2).roster());
+  }
+
+  @Test
+  void st2TheOthersDoNotWaitForASeedThatIsNotThere() {
+    List<Node> n = start(3, 3);
+    n.get(2).stop();
+    for (Node node : n.subList(0, 2)) {
+      node.cluster().unreachable(world.now, n.get(2).self.name(), "no route to host");
+      node.carryOut();
+    }
+    world.run(15_000);
+    assertThat(members(n.get(0))).containsExactlyInAnyOrder("sup1", "sup2");
+    assertThat(n.get(0).roster()).isEqualTo(n.get(1).roster());
+    assertThat(n.get(0).news).containsOnlyOnce("+cluster-unreachable");
+    int said = n.get(0).news.size();
+    world.run(600_000);
+    assertThat(n.get(0).news).hasSize(said);
+  }
+
+  @Test
+  void st4WhoComesLaterJoinsByItself() {
+    List<Node> n = start(3, 3);
+    n.get(2).stop();
+    world.run(60_000);
+    assertThat(members(n.get(0))).hasSize(2);
+    n.get(2).start();
+    world.run(5_000);
+    assertThat(members(n.get(0))).hasSize(3);
+    assertThat(n.get(2).roster()).isEqualTo(n.get(0).roster());
+  }
+
+  @Test
+  void st5TheSeedsNeedNotBeAll() {
+    List<Node> n = start(5, 2);
+    world.run(30_000);
+    assertThat(n)
+        .allSatisfy(node -> assertThat(node.roster()).isEqualTo(n.get(0).roster()))
+        .allSatisfy(node -> assertThat(node.news).doesNotContain("+cluster-conflict"));
+    assertThat(members(n.get(0))).hasSize(5);
+  }
+
+  @Test
+  void st6TwoHalvesDoNotBothFoundACluster() {
+    List<Node> n = scene.start(4, new Rules(true, 3, 1_000, 2_000, 0, 3));
+    world.cut(n.subList(0, 2), n.subList(2, 4));
+    n.forEach(node -> scene.search(node, names(n)));
+    world.run(20_000);
+    assertThat(n).allSatisfy(node -> assertThat(node.roster().exists()).isFalse());
+    world.mend();
+    world.run(20_000);
+    assertThat(n).allSatisfy(node -> assertThat(node.roster().members()).hasSize(4));
+  }
+
+  @Test
+  void dn6K6WhoseNameVanishesStaysAMember() {
+    List<Node> n = scene.start(3, SEARCHING);
+    List<NodeName> found = new ArrayList<>(names(n));
+    n.forEach(node -> scene.search(node, found));
+    world.run(15_000);
+    Roster before = n.get(0).roster();
+    assertThat(before.members()).hasSize(3);
+    found.remove(2);
+    world.run(60_000);
+    found.clear();
+    world.run(60_000);
+    assertThat(n).allSatisfy(node -> assertThat(node.roster()).isEqualTo(before));
+  }
+
+  /**
+   * Where a lock decides who begins, one that dies with it holds the others up. Here nobody needs
+   * one: a majority agrees on who begins, so two that start at once become one cluster, and one
+   * that dies in the middle of that, at any point, is not waited for.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void et2NobodyHoldsALockWhileAClusterIsFounded(int seed) {
+    int moments = 0;
+    for (int fatal = 0; fatal <= moments; fatal++) {
+      Scene one = new Scene(seed);
+      one.world.fatalMoment = fatal;
+      one.world.downMillis = 1_000_000;
+      List<Node> n = one.start(3, SEARCHING);
+      n.forEach(node -> one.search(node, names(n)));
+      one.world.run(fatal == 0 ? 1_000 : 15_000);
+      List<Node> left = n.stream().filter(Node::runs).toList();
+      if (fatal == 0) {
+        moments = one.world.moments;
+        assertThat(left.get(0).roster().members()).hasSize(3);
+      } else {
+        assertThat(left).hasSize(2);
+        assertThat(left.get(0).roster()).isEqualTo(left.get(1).roster());
+        assertThat(left.get(0).cluster().status().working()).isTrue();
+      }
+    }
+  }
+}

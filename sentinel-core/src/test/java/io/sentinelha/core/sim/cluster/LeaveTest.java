@@ -1,0 +1,114 @@
+package io.sentinelha.core.sim.cluster;
+
+import static io.sentinelha.core.sim.cluster.Scene.MANUAL;
+import static io.sentinelha.core.sim.cluster.Scene.members;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.quorum.roster.ClusterStatus;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** How one ceases to be a member, by an order. */
+final class LeaveTest {
+
+  private final Scene scene = new Scene();
+  private final ClusterWorld world = scene.world;
+
+  @Test
+  void m11WhoLeavesStaysAwayAlsoAfterARestart() {
+    List<Node> n = scene.joined(3, MANUAL);
+    assertThat(scene.leave(n.get(2))).isEqualTo("OK");
+    n.get(2).stop();
+    n.get(2).start();
+    n.get(2).cluster().found(world.now, List.of(n.get(0).self.name()));
+    n.get(2).carryOut();
+    world.run(30_000);
+    assertThat(members(n.get(2))).containsExactly("sup3");
+    assertThat(n.get(2).shared).isEmpty();
+    assertThat(members(n.get(0))).containsExactly("sup1", "sup2");
+  }
+
+  @Test
+  void m12WhoIsAloneHasNothingToLeave() {
+    List<Node> n = scene.start(1, MANUAL);
+    assertThat(scene.leave(n.get(0))).startsWith("NOT_IN_CLUSTER");
+  }
+
+  @Test
+  void m13NobodyLeavesWithoutAMajority() {
+    List<Node> n = scene.joined(3, MANUAL);
+    n.get(0).stop();
+    n.get(1).stop();
+    world.run(5_000);
+    assertThat(scene.leave(n.get(2))).startsWith("NO_QUORUM");
+    assertThat(members(n.get(2))).hasSize(3);
+  }
+
+  @Test
+  void m14AsManyStayAsAMastersQuorumAsksFor() {
+    List<Node> n = scene.joined(3, MANUAL);
+    n.get(2).quorum = 3;
+    assertThat(scene.leave(n.get(2))).startsWith("QUORUM_TOO_HIGH");
+    assertThat(members(n.get(0))).hasSize(3);
+  }
+
+  @Test
+  void m15M16AMemberIsPutOut() {
+    List<Node> n = scene.joined(3, MANUAL);
+    assertThat(scene.forceLeave(n.get(0), n.get(0))).isEqualTo("IGNORED");
+    Node stranger = world.add(9, MANUAL);
+    assertThat(scene.forceLeave(n.get(0), stranger)).startsWith("NOT_IN_CLUSTER");
+    assertThat(scene.forceLeave(n.get(0), n.get(2))).isEqualTo("OK");
+    assertThat(members(n.get(2))).containsExactly("sup3");
+    assertThat(n.get(2).shared).isEmpty();
+  }
+
+  @Test
+  void m17WhoWasPutOutWhileItWasDownHearsOfItLater() {
+    List<Node> n = scene.joined(3, MANUAL);
+    n.get(2).stop();
+    world.run(5_000);
+    assertThat(scene.forceLeave(n.get(0), n.get(2))).isEqualTo("OK");
+    n.get(2).start();
+    world.run(5_000);
+    assertThat(members(n.get(2))).containsExactly("sup3");
+    assertThat(members(n.get(0))).containsExactly("sup1", "sup2");
+    assertThat(n.get(2).disk.away()).isTrue();
+  }
+
+  @Test
+  void m20EachSideOfACutSaysWhomItHears() {
+    List<Node> n = scene.joined(5, MANUAL);
+    world.cut(n.subList(0, 3), n.subList(3, 5));
+    world.run(6_000);
+    for (Node node : n) {
+      boolean isMajority = n.indexOf(node) < 3;
+      ClusterStatus status = node.cluster().status();
+      assertThat(status.working()).isEqualTo(isMajority);
+      assertThat(running(status, true)).isEqualTo(isMajority ? "sup1 sup2 sup3" : "sup4 sup5");
+      assertThat(running(status, false)).isEqualTo(isMajority ? "sup4 sup5" : "sup1 sup2 sup3");
+    }
+  }
+
+  private static String running(ClusterStatus status, boolean isRunning) {
+    return status.members().stream()
+        .filter(row -> row.isRunning() == isRunning && row.silentMillis() > 0 != isRunning)
+        .map(row -> row.member().name().name())
+        .collect(Collectors.joining(" "));
+  }
+
+  @Test
+  void m18AMinorityPutsNobodyOut() {
+    List<Node> n = scene.joined(5, MANUAL);
+    world.cut(n.subList(0, 3), n.subList(3, 5));
+    world.run(5_000);
+    assertThat(scene.forceLeave(n.get(3), n.get(0))).startsWith("NO_QUORUM");
+    assertThat(scene.forceLeave(n.get(0), n.get(4))).isEqualTo("OK");
+    world.mend();
+    world.run(10_000);
+    assertThat(members(n.get(4))).containsExactly("sup5");
+    assertThat(members(n.get(3))).hasSize(4);
+  }
+}

@@ -1,0 +1,86 @@
+package io.sentinelha.core.sim.cluster;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A redis-sentinel as the members of one cluster see it: it votes for anybody, once in each epoch,
+ * and counts everybody who was ever there.
+ *
+ * @see "Redis: sentinelVoteLeader, sentinelGetLeader"
+ */
+final class PlainVoter {
+
+  final String id;
+  final String cluster;
+  final Set<String> known = new TreeSet<>();
+  private final ClusterWorld world;
+  private Epoch epoch = Epoch.ZERO;
+  private Epoch voted = Epoch.ZERO;
+  private final Set<String> votes = new HashSet<>();
+
+  PlainVoter(ClusterWorld world, String id, String cluster) {
+    this.world = world;
+    this.id = id;
+    this.cluster = cluster;
+  }
+
+  /** Members say hello through the master. */
+  void hears(Node member) {
+    if (member.roster().cluster().equals(cluster)) {
+      known.add(member.self.id());
+    }
+  }
+
+  /** SENTINEL RESET: it counts those who say hello afterwards. */
+  void reset() {
+    known.clear();
+  }
+
+  boolean votes(Epoch asked) {
+    boolean votes = asked.isAfter(voted) && !epoch.isAfter(asked);
+    if (votes) {
+      voted = asked;
+    }
+    epoch = epoch.max(asked);
+    return votes;
+  }
+
+  void stand() {
+    Epoch next = epoch.next();
+    epoch = next;
+    voted = next;
+    votes.clear();
+    votes.add(id);
+    for (String other : known) {
+      Optional.ofNullable(world.nodes.get(other))
+          .ifPresent(node -> world.carry(id, node.toString(), () -> ask(node, next)));
+    }
+  }
+
+  private void ask(Node node, Epoch asked) {
+    if (node.votesFor(this, asked)) {
+      world.carry(
+          node.toString(),
+          id,
+          () -> {
+            if (voted.equals(asked)) {
+              votes.add(node.self.id());
+              if (votes.size() >= Ballot.majority(known.size() + 1)) {
+                world.elected(id, cluster, asked);
+              }
+            }
+          });
+    }
+  }
+
+  @Override
+  public String toString() {
+    return id;
+  }
+}

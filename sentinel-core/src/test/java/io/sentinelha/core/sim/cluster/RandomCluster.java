@@ -1,0 +1,209 @@
+package io.sentinelha.core.sim.cluster;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.core.sim.run.Outcome;
+import io.sentinelha.core.sim.run.Simulation;
+import io.sentinelha.quorum.roster.Member;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.quorum.roster.Roster;
+import io.sentinelha.quorum.roster.Rules;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** Members come, go, crash, lose their disks and are cut off, all by chance. */
+public final class RandomCluster {
+
+  private static final int BEGIN_MILLIS = 20_000;
+  private static final int FAULTS_MILLIS = 60_000;
+  private static final int CALM_MILLIS = 60_000;
+
+  private final ClusterWorld world;
+  private final Random random;
+  private final List<NodeName> names = new ArrayList<>();
+  private int lastId = 100;
+
+  private RandomCluster(long seed) {
+    world = new ClusterWorld(seed);
+    random = world.random;
+  }
+
+  /** Lives through one world. */
+  public static Outcome live(long seed) {
+    RandomCluster cluster = new RandomCluster(seed);
+    Optional<String> rule = Optional.empty();
+    String message = "";
+    try {
+      cluster.live();
+    } catch (ClusterWorld.Broken e) {
+      rule = Optional.of(e.rule);
+      message = String.valueOf(e.getMessage());
+    }
+    return new Outcome(
+        seed,
+        cluster.world.elections,
+        cluster.world.now,
+        0,
+        0,
+        Map.of(),
+        cluster.world.elections,
+        CALM_MILLIS,
+        List.of(),
+        rule,
+        message,
+        cluster.world.lines);
+  }
+
+  /** The program behind {@code bin/sim --cluster}. */
+  public static void main(String[] args) throws IOException, InterruptedException {
+    System.exit(
+        Simulation.run(
+            List.of(args), RandomCluster::live, RandomCluster::live, System.out, System.err));
+  }
+
+  private void live() {
+    int count = 3 + random.nextInt(3);
+    boolean searches = random.nextBoolean();
+    long clean = random.nextBoolean() ? 10_000 : 0;
+    Rules rules = new Rules(searches, count / 2 + 1, 1_000, 1 + random.nextInt(5_000), clean, 3);
+    for (int i = 1; i <= count; i++) {
+      Node node = world.add(i, rules);
+      node.quorum = 1 + random.nextInt(2);
+      names.add(node.self.name());
+    }
+    nodes().forEach(Node::start);
+    Node first = nodes().get(0);
+    for (Node node : nodes()) {
+      search(node);
+      if (!searches && node != first) {
+        node.cluster().join(0, 0, first.self.name(), false);
+        node.carryOut();
+      }
+    }
+    world.run(BEGIN_MILLIS);
+    world.crashes = random.nextBoolean() ? 100 : 1_000;
+    world.lossPercent = random.nextInt(10);
+    long end = world.now + FAULTS_MILLIS;
+    campaign(end);
+    while (world.now < end) {
+      for (int i = random.nextInt(3); i >= 0; i--) { // Changes at once are the hard ones.
+        disturb();
+      }
+      world.run(random.nextInt(3_000));
+    }
+    calm();
+  }
+
+  /** Somebody wants to lead all the time, most of all while the voters change. */
+  private void campaign(long end) {
+    if (world.now < end) {
+      any().stand();
+      world.at(world.now + 1 + random.nextInt(200), () -> campaign(end));
+    }
+  }
+
+  private List<Node> nodes() {
+    return new ArrayList<>(world.nodes.values());
+  }
+
+  private Node any() {
+    List<Node> all = nodes();
+    return all.get(random.nextInt(all.size()));
+  }
+
+  private void search(Node node) {
+    if (!world.nodes.containsValue(node)) {
+      return;
+    }
+    if (node.runs()) {
+      node.cluster().found(world.now, names);
+      node.carryOut();
+    }
+    world.at(world.now + 2_000 + random.nextInt(500), () -> search(node));
+  }
+
+  private void disturb() {
+    Node node = any();
+    Node other = any();
+    int what = 7 + random.nextInt(9);
+    if (what == 7) {
+      List<Node> all = nodes();
+      Collections.shuffle(all, random);
+      int size = 1 + random.nextInt(all.size() - 1);
+      world.cut(all.subList(0, size), all.subList(size, all.size()));
+      return;
+    }
+    if (what == 8) {
+      world.mend();
+      return;
+    }
+    if (!node.runs()) {
+      node.start();
+      return;
+    }
+    switch (what) {
+      case 9 -> node.stop();
+      case 10 -> loseDisk(node);
+      case 11 -> node.cluster().leave(world.now, 1, random.nextBoolean());
+      case 12 -> node.cluster().forceLeave(world.now, 1, other.self.name(), random.nextBoolean());
+      case 13, 14 -> node.cluster().join(world.now, 1, other.self.name(), random.nextInt(4) == 0);
+      default -> nodes().stream().filter(Node::runs).forEach(this::share);
+    }
+    if (node.runs()) {
+      node.carryOut();
+    }
+  }
+
+  /** Each wants something else at the same time. */
+  private void share(Node node) {
+    String text = node + " " + world.now;
+    node.cluster()
+        .share(world.now, 1, new TreeMap<>(Map.of("m" + random.nextInt(3), Optional.of(text))));
+    node.carryOut();
+  }
+
+  private void loseDisk(Node node) {
+    Node again = node.reborn("n" + ++lastId);
+    world.replace(node, again);
+    again.start();
+    search(again);
+  }
+
+  /** When the faults are over, those who are in one cluster know the same about it. */
+  private void calm() {
+    world.crashes = 0;
+    world.lossPercent = 0;
+    world.mend();
+    nodes().stream().filter(node -> !node.runs()).forEach(Node::start);
+    world.run(CALM_MILLIS);
+    for (Node node : nodes()) {
+      for (Member member : node.roster().members()) {
+        Optional.ofNullable(world.nodes.get(member.id()))
+            .filter(other -> !isSame(other.roster(), node.roster()))
+            .filter(other -> other.roster().cluster().equals(node.roster().cluster()))
+            .ifPresent(other -> disagree(node, other));
+      }
+    }
+  }
+
+  /**
+   * But for the floor: two attempts at one change may have met different votes, none of which can
+   * have elected anybody.
+   */
+  private static boolean isSame(Roster one, Roster other) {
+    return one.version() == other.version()
+        && one.members().equals(other.members())
+        && one.shared().equals(other.shared());
+  }
+
+  private void disagree(Node one, Node other) {
+    throw world.broken(
+        "members end with one list",
+        one + ": " + one.roster() + ", " + other + ": " + other.roster());
+  }
+}

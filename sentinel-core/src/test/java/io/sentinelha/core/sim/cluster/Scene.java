@@ -1,0 +1,101 @@
+package io.sentinelha.core.sim.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.sim.cluster.ClusterWorld.Node;
+import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.quorum.roster.Rules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A world without chance faults, and the commands that an operator would give in it. */
+final class Scene {
+
+  static final Rules MANUAL = new Rules(false, 1, 1_000, 2_000, 0, 3);
+
+  final ClusterWorld world;
+
+  Scene() {
+    this(1);
+  }
+
+  Scene(long seed) {
+    world = new ClusterWorld(seed);
+  }
+
+  /** Each is alone, with a master of its own. */
+  List<Node> start(int count, Rules rules) {
+    List<Node> nodes = new ArrayList<>();
+    for (int i = 1; i <= count; i++) {
+      Node node = world.add(i, rules);
+      node.shared.put("m" + i, "10.0.1." + i + " 6379 2");
+      nodes.add(node);
+    }
+    nodes.forEach(Node::start);
+    return nodes;
+  }
+
+  /** All in one cluster, joined one after another. */
+  List<Node> joined(int count, Rules rules) {
+    List<Node> nodes = start(count, rules);
+    for (int i = 1; i < count; i++) {
+      assertThat(join(nodes.get(i), nodes.get(0), false)).isEqualTo("OK");
+    }
+    world.run(3_000);
+    return nodes;
+  }
+
+  String join(Node who, Node where, boolean force) {
+    who.cluster().join(world.now, 1, where.self.name(), force);
+    return outcome(who);
+  }
+
+  /** Has all members agree on a text, as a command that changes a master does. */
+  String share(Node by, String key, String text) {
+    by.cluster().share(world.now, 1, new TreeMap<>(Map.of(key, Optional.of(text))));
+    return outcome(by);
+  }
+
+  /** Each of them wants to lead again and again, for so long. */
+  void elect(List<Node> candidates, long millis) {
+    long end = world.now + millis;
+    while (world.now < end) {
+      candidates.get(world.random.nextInt(candidates.size())).stand();
+      world.run(1 + world.random.nextInt(200));
+    }
+  }
+
+  String leave(Node who) {
+    who.cluster().leave(world.now, 1, false);
+    return outcome(who);
+  }
+
+  String forceLeave(Node by, Node who) {
+    by.cluster().forceLeave(world.now, 1, who.self.name(), false);
+    return outcome(by);
+  }
+
+  /** How the command ends that a node was just given. */
+  String outcome(Node who) {
+    who.answers.clear();
+    who.carryOut();
+    world.run(6_000);
+    return who.answers.getOrDefault(1L, "nothing");
+  }
+
+  /** From now on a node finds these names again and again. */
+  void search(Node node, List<NodeName> names) {
+    if (node.runs()) {
+      node.cluster().found(world.now, names);
+      node.carryOut();
+    }
+    world.at(world.now + 500 + world.random.nextInt(100), () -> search(node, names));
+  }
+
+  static List<String> members(Node node) {
+    return node.roster().members().stream().map(m -> m.name().name()).toList();
+  }
+}

@@ -1,0 +1,84 @@
+package io.sentinelha.core.sim.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.sim.Member;
+import io.sentinelha.core.sim.Observer;
+import io.sentinelha.core.sim.Supervisor;
+import io.sentinelha.core.sim.World;
+import io.sentinelha.core.sim.fault.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Whatever befalls a group during maintenance, nobody leads a failover without an order. */
+final class MaintenanceTest {
+
+  private static final long SEEDS = 150;
+  private static final long PAUSE_MILLIS = 3_600_000;
+
+  /** What was announced in one world. */
+  private record Heard(long seed, List<String> events) {
+    boolean says(String event) {
+      return events.contains(event);
+    }
+  }
+
+  /** Others have somebody who orders switchovers. */
+  private static boolean isSuitable(long seed) {
+    return seed % 4 != 0 && Plan.of(seed).acquainted();
+  }
+
+  private static Heard live(long seed) {
+    Plan plan = Plan.of(seed);
+    World world = plan.build(seed);
+    List<String> events = new ArrayList<>();
+    world.run(2_000);
+    for (String group : world.groups()) {
+      pause(world, group);
+    }
+    world.observe(
+        new Observer() {
+          @Override
+          public void announced(Member who, Notice notice) {
+            events.add(notice.event());
+          }
+        });
+    plan.unleash(world);
+    world.run(Plan.CALM_BEFORE_MILLIS + Plan.STORM_MILLIS + Plan.LONGEST_FAULT_MILLIS);
+    return new Heard(seed, events);
+  }
+
+  private static void pause(World world, String group) {
+    int all = world.members().size();
+    Reply wanted = new Reply.Told("Paused at " + all + " of " + all + " supervisors");
+    List<Reply> replies = new ArrayList<>();
+    for (int i = 0; i < 20 && !replies.contains(wanted); i++) {
+      ((Supervisor) world.members().get(0))
+          .ask(
+              id -> new Event.PauseFailovers(id, group, PAUSE_MILLIS, world.scheduler.now(), 0, ""),
+              replies::add);
+      world.run(2_500);
+    }
+    assertThat(replies).as("seed " + world.seed).contains(wanted);
+  }
+
+  @Test
+  void nobodyIsElectedWhileAllArePaused() {
+    List<Heard> worlds =
+        LongStream.rangeClosed(1, SEEDS)
+            .parallel()
+            .filter(MaintenanceTest::isSuitable)
+            .mapToObj(MaintenanceTest::live)
+            .toList();
+
+    assertThat(worlds).noneMatch(world -> world.says("+elected-leader"));
+    assertThat(worlds)
+        .filteredOn(world -> world.says("+failover-held-back"))
+        .hasSizeGreaterThan(20);
+  }
+}
