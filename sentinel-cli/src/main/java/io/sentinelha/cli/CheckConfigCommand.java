@@ -55,7 +55,7 @@ final class CheckConfigCommand implements Callable<Integer> {
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try {
-      ConfigSource source = ConfigSource.of(file);
+      ConfigSource source = ConfigSource.of(file).withEnvironment(System.getenv());
       SentinelConfig config =
           elsewhere
               ? SentinelConfig.readElsewhere(source, Supervisor::newId)
@@ -96,6 +96,16 @@ final class CheckConfigCommand implements Callable<Integer> {
           .append(p.settings().failoverTimeoutMillis())
           .append(" ms");
     }
+    config
+        .server()
+        .cluster()
+        .ifPresent(
+            cluster ->
+                text.append("\n  as ")
+                    .append(cluster.self())
+                    .append(" in the cluster '")
+                    .append(cluster.name())
+                    .append("'"));
     return text.toString();
   }
 }

@@ -4,6 +4,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
+import io.sentinelha.core.config.cluster.Variables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -146,13 +147,13 @@ final class DemoGroup implements AutoCloseable {
     if (ended) {
       throw new IOException("the demo was interrupted");
     }
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(folder.toFile())
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile())
-            .start();
-    processes.put(name, process);
+            .redirectOutput(folder.resolve(name + ".log").toFile());
+    builder.environment().keySet().removeIf(Variables::isPersonal);
+    processes.put(name, builder.start());
   }
 
   void killPrimary() {

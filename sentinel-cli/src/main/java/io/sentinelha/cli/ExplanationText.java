@@ -18,12 +18,14 @@ import java.util.Optional;
 final class ExplanationText {
 
   private static final Map<String, String> PHASES = phases();
+  private static final String STAYED = "stayed";
 
   private final PrintWriter out;
   private final Explanation all;
   private final Map<String, String> names;
   private final Witness main;
   private final Instant start;
+  private final LossText loss;
 
   private ExplanationText(PrintWriter out, Explanation all) {
     this.out = out;
@@ -31,6 +33,7 @@ final class ExplanationText {
     this.names = all.names();
     this.main = all.main();
     this.start = all.start();
+    this.loss = new LossText(all);
   }
 
   private static Map<String, String> phases() {
@@ -75,15 +78,19 @@ final class ExplanationText {
                   + took());
       case "aborted" -> out.println(name + " was NOT failed over: " + named(reason));
       case "interrupted" -> out.println(name + ": the failover was not seen to its end: " + reason);
+      case STAYED ->
+          out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
       default -> out.println(name + ": a failover is under way");
     }
     out.println("  when    " + start + " (" + all.id() + ")");
     out.println("  cause   " + cause());
     String leader = leader();
-    out.println("  leader  " + (leader.isEmpty() ? "not known" : leader));
+    if (!end.text("outcome").equals(STAYED)) {
+      out.println("  leader  " + (leader.isEmpty() ? "not known" : leader));
+    }
     chosen().ifPresent(c -> out.println("  chosen  " + c));
-    if (end.text("outcome").equals("switched")) {
-      out.println("  lost    " + lossInShort());
+    if (hasLoss()) {
+      out.println("  lost    " + loss.inShort());
     }
   }
 
@@ -108,6 +115,8 @@ final class ExplanationText {
     return switch (main.text("cause")) {
       case "ordered" -> "an operator ordered it";
       case "unseen" -> "not known to those who tell";
+      case "went-back" ->
+          "it came back without data that it had, or nothing tells that it has them";
       default -> details.isEmpty() ? main.text("cause") : details;
     };
   }
@@ -187,6 +196,7 @@ final class ExplanationText {
       case "peer-says-up" -> "hears from " + subject + " that it does not find the master down";
       case "agreed" -> "counts enough that find the master down" + behind;
       case "not-agreed" -> "counts too few that find the master down";
+      case "held-back" -> "would stand for election, but must not yet" + behind;
       case "candidate" -> "stands for election" + behind;
       case "new-epoch" -> "stands anew" + behind;
       case "voted" -> "votes for " + subject + behind;
@@ -205,6 +215,7 @@ final class ExplanationText {
       case "time-is-up" -> "has no more time" + behind;
       case "switched" -> "names " + subject + " as the master" + behind;
       case "aborted" -> "gives up" + behind;
+      case "restarted" -> "sees that the master was restarted" + behind;
       case "former-is-back" -> "hears from the former master " + subject + behind;
       default -> what(line) + " " + subject + behind;
     };
@@ -291,63 +302,16 @@ final class ExplanationText {
   }
 
   private void losses() {
-    if (!all.end().text("outcome").equals("switched")) {
-      return;
-    }
-    JsonNode loss = loss();
-    out.println();
-    out.println("LOSSES");
-    out.println("  " + lossInShort());
-    String former = text(loss.path("formerOffset"));
-    String kept = text(loss.path("keptOffset"));
-    if (!former.isEmpty()) {
-      out.println("  the old master's stream is known up to byte " + former + ",");
-      out.println("    from " + lossSource(loss) + lossTime(loss));
-    }
-    if (!kept.isEmpty()) {
-      out.println("  the new master continues it from byte " + kept);
-    }
-    if (!text(loss.path("knownFrom")).equals("report-afterwards")) {
-      out.println(
-          former.isEmpty()
-              ? "  what the old master took in before its end is in no figure"
-              : "  writes that the old master took in beyond byte " + former + " are in no figure");
+    if (hasLoss()) {
+      out.println();
+      out.println("LOSSES");
+      out.println("  " + loss.inShort());
+      loss.details().forEach(line -> out.println("  " + line));
     }
   }
 
-  /** Whoever knows of the greatest loss is right: all figures are lower bounds. */
-  private JsonNode loss() {
-    JsonNode most = all.end().account().path("loss");
-    for (Witness witness : all.witnesses()) {
-      JsonNode loss = witness.account().path("loss");
-      if (loss.path("atLeastBytes").asLong(-1) > most.path("atLeastBytes").asLong(-1)) {
-        most = loss;
-      }
-    }
-    return most;
-  }
-
-  private String lossInShort() {
-    String bytes = text(loss().path("atLeastBytes"));
-    if (bytes.isEmpty()) {
-      return "not known: the offsets of the old and the new master cannot be compared";
-    }
-    return bytes.equals("0")
-        ? "nothing that is known of"
-        : "at least " + bytes + " bytes of the old master's stream of writes";
-  }
-
-  private static String lossSource(JsonNode loss) {
-    return switch (text(loss.path("knownFrom"))) {
-      case "last-report" -> "its last report before the promotion";
-      case "other-replica" -> "a replica that had come further than the old master's last report";
-      case "report-afterwards" -> "its own report after the promotion";
-      default -> "nowhere";
-    };
-  }
-
-  private String lossTime(JsonNode loss) {
-    return Explanation.time(loss.path("knownAt")).map(t -> " at " + moment(t)).orElse("");
+  private boolean hasLoss() {
+    return List.of("switched", STAYED).contains(all.end().text("outcome"));
   }
 
   private void sources() {

@@ -20,11 +20,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "history",
     description = {
-      "Lists past failovers that a supervisor remembers, the newest first.",
+      "Lists past failovers that a supervisor remembers, the newest first, and restarts after which"
+          + " a master lacked data.",
       "",
-      "Times are in milliseconds. outage-ms is what this supervisor saw: the time from the last sign"
-          + " of life of the old master that it had to the moment at which it knew the new one;"
-          + " another supervisor's figure may differ. standing is the part that it had in it."
+      "loss says what lost-bytes-at-least is worth: exact, at-least, or unknown.",
+      "",
+      "Times are in milliseconds. outage-ms is what this supervisor saw: the time from the last"
+          + " sign of life of the old master that it had to the moment at which it knew the new"
+          + " one; another supervisor's figure may differ. standing is the part that it had in it."
           + " 'sentinel explain' tells all about one of them, with the leader's figure."
     },
     exitCodeListHeading = "%nExit status:%n",
@@ -49,6 +52,7 @@ final class HistoryCommand implements Callable<Integer> {
           "old-address",
           "new-address",
           "outage-ms",
+          "loss",
           "lost-bytes-at-least",
           "standing",
           "reason");

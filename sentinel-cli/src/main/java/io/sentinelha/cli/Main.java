@@ -55,6 +55,10 @@ import picocli.CommandLine.ParseResult;
       ReplayCommand.class,
       ServerCommand.class,
       DemoCommand.class,
+      SwitchoverCommand.class,
+      PrestopCommand.class,
+      PauseCommand.class,
+      ResumeCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,
       QueryCommands.Sentinels.class,
@@ -62,6 +66,8 @@ import picocli.CommandLine.ParseResult;
       HistoryCommand.class,
       ExplainCommand.class,
       WhatIfCommand.class,
+      ClusterCommand.class,
+      DiscoveryCommand.class,
       CommandLine.HelpCommand.class
     })
 final class Main implements Runnable {

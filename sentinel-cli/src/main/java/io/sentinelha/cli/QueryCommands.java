@@ -10,6 +10,7 @@ import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.StaticCredentialsProvider;
+import io.lettuce.core.sentinel.api.StatefulRedisSentinelConnection;
 import io.lettuce.core.sentinel.api.sync.RedisSentinelCommands;
 import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
@@ -104,22 +105,16 @@ final class QueryCommands {
     }
 
     <T> T ask(Function<RedisSentinelCommands<String, String>, T> question) {
-      RedisURI uri =
-          RedisURI.builder()
-              .withHost(host)
-              .withPort(port)
-              .withTimeout(Duration.ofSeconds(3))
-              .build();
-      Optional<String> secret =
-          password.or(() -> Optional.ofNullable(System.getenv("REDISCLI_AUTH")));
-      secret.ifPresent(
-          p -> {
-            uri.setCredentialsProvider(
-                new StaticCredentialsProvider(user.orElse("default"), p.toCharArray()));
-          });
-      RedisClient client = RedisClient.create(uri);
+      return ask(question, Duration.ofSeconds(3));
+    }
+
+    /**
+     * @param patience how long the answer may take
+     */
+    <T> T ask(Function<RedisSentinelCommands<String, String>, T> question, Duration patience) {
+      RedisClient client = RedisClient.create(uri(patience));
       try {
-        return question.apply(client.connectSentinel().sync());
+        return question.apply(connect(client).sync());
       } catch (RedisConnectionException e) {
         throw unreachable(e);
       } catch (RedisCommandExecutionException e) {
@@ -129,12 +124,42 @@ final class QueryCommands {
       }
     }
 
-    private Refusal unreachable(RedisConnectionException e) {
-      Throwable root = e;
+    RedisURI uri(Duration patience) {
+      RedisURI uri = RedisURI.builder().withHost(host).withPort(port).withTimeout(patience).build();
+      password
+          .or(() -> Optional.ofNullable(System.getenv("REDISCLI_AUTH")))
+          .ifPresent(
+              p ->
+                  uri.setCredentialsProvider(
+                      new StaticCredentialsProvider(user.orElse("default"), p.toCharArray())));
+      return uri;
+    }
+
+    /**
+     * Whoever refuses us may hang up so soon that the library has lost the reason: a second attempt
+     * tells it.
+     */
+    private static StatefulRedisSentinelConnection<String, String> connect(RedisClient client) {
+      try {
+        return client.connectSentinel();
+      } catch (RedisConnectionException e) {
+        if (root(e) instanceof IllegalStateException) {
+          return client.connectSentinel();
+        }
+        throw e;
+      }
+    }
+
+    private static Throwable root(Throwable failure) {
+      Throwable root = failure;
       while (root.getCause() != null) {
         root = root.getCause();
       }
-      String why = TextRule.visible(String.valueOf(root.getMessage()));
+      return root;
+    }
+
+    private Refusal unreachable(RedisConnectionException e) {
+      String why = TextRule.visible(String.valueOf(root(e).getMessage()));
       if (why.startsWith("NOAUTH") || why.startsWith("WRONGPASS")) {
         return new Refusal(Refusal.NOT_LET_IN, host + ":" + port + " does not let us in: " + why);
       }

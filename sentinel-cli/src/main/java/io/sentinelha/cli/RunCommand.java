@@ -108,7 +108,8 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     takeOwnOptions();
     Optional<Recorder.Settings> recording = recording();
-    ConfigSource source = ConfigSource.fromArguments(arguments).withStdin(System.in);
+    ConfigSource source =
+        ConfigSource.fromArguments(arguments).withStdin(System.in).withEnvironment(System.getenv());
     if (stateDirectory.isPresent()) {
       source = source.withStateDirectory(stateDirectory.get());
     }

@@ -124,6 +124,13 @@ final class WhatIfCommand implements Callable<Integer> {
               + text(f, "tilt-milliseconds")
               + " ms");
     }
+    String awaited = text(f, "master-awaited-milliseconds");
+    if (!awaited.equals("?") && !awaited.equals("0")) {
+      out.println(
+          "  no replica was up to date since it started: the master would be waited for "
+              + awaited
+              + " ms");
+    }
     String all = " of " + text(f, "voters");
     out.println("  agreement: " + text(f, "agreeing") + all + ", quorum " + text(f, "quorum"));
     out.println("  votes: " + text(f, "votes") + all + ", " + text(f, "votes-needed") + " needed");

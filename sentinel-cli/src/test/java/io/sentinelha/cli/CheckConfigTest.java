@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -62,6 +63,16 @@ final class CheckConfigTest {
   }
 
   @Test
+  void theClusterIsNamedAndItsSecretIsNot() throws Exception {
+    Path file = config("node.name sup1@10.0.0.1\ncluster.name eu\ncluster.secret hunter2\n" + ID);
+    Outcome outcome = Outcome.of("check-config", file.toString());
+    assertThat(outcome.status()).isZero();
+    assertThat(outcome.out())
+        .contains("as sup1@10.0.0.1 in the cluster 'eu'", ":3: cluster.secret should have")
+        .doesNotContain("hunter2");
+  }
+
+  @Test
   void warningsDoNotMakeItBad() throws Exception {
     Path file =
         config(
@@ -112,6 +123,91 @@ final class CheckConfigTest {
 
     Files.writeString(file, "port 0\nunixsocket s.sock\n");
     assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+  }
+
+  private void refusesUsers(String users, String more, String why) throws Exception {
+    Path list = Files.writeString(folder.resolve("users.acl"), users);
+    Path file = config("port 26379\naclfile " + list + "\n" + more);
+    Outcome outcome = Outcome.of("check-config", file.toString());
+    assertThat(outcome.status()).as(users).isEqualTo(1);
+    assertThat(outcome.err()).startsWith(file + ":2: aclfile cannot be used: ").contains(why);
+  }
+
+  @Test
+  void aFileOfUsersThatNoSupervisorStartsWithIsRefused() throws Exception {
+    Path list = folder.resolve("users.acl");
+    refusesUsers("user app on >p ~* +nosuch\n", "", list + ":1: Unknown command");
+    refusesUsers("\ufeffuser app on >p\n", "", list + ":1: should start with user keyword");
+    refusesUsers("user app on >p\n# ours\n", "", list + ":2: should start with user keyword");
+    refusesUsers("user app on >p\nuser app on\n", "", list + ":2: WARNING: user 'app' found more");
+    refusesUsers("user app on >p\n", "user ops on >q +@all\n", "not from both");
+
+    Files.writeString(list, "user app on >p +@all\n\n");
+    Path file = config("port 26379\naclfile " + list + "\n");
+    assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+  }
+
+  /** The lines of the first example below a heading of the page about operating. */
+  private static String example(String heading) throws Exception {
+    String page = Files.readString(Path.of("..", "docs", "operating.md"));
+    String section = page.substring(page.indexOf("\n### " + heading + "\n"));
+    return section
+        .lines()
+        .dropWhile(line -> !line.startsWith("    "))
+        .takeWhile(line -> line.startsWith("    "))
+        .map(line -> line.strip() + "\n")
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void examplesOfThePageCanBeCopied() throws Exception {
+    Path key = pair("node");
+    Files.copy(folder.resolve("node.crt"), folder.resolve("ca.crt"));
+    String text = example("Users") + example("TLS");
+    assertThat(text).contains("user app on", "/etc/sentinel-ha/" + key.getFileName());
+    Path file = config(text.replace("/etc/sentinel-ha", folder.toString()));
+    Outcome outcome = Outcome.of("check-config", file.toString());
+    assertThat(outcome.err()).isEmpty();
+    assertThat(outcome.status()).isZero();
+  }
+
+  private Path pair(String name) throws Exception {
+    Process made =
+        new ProcessBuilder(
+                ("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
+                        + " -subj /CN=x -keyout %s.key -out %s.crt")
+                    .formatted(name, name)
+                    .split(" "))
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(folder.resolve("openssl.log").toFile())
+            .start();
+    assertThat(made.waitFor()).isZero();
+    return folder.resolve(name + ".key");
+  }
+
+  @Test
+  void aKeyThatDoesNotBelongToTheCertificateCannotBeUsed() throws Exception {
+    Path own = pair("own");
+    Path other = pair("other");
+    String text =
+        """
+        port 0
+        tls-port 26379
+        tls-auth-clients no
+        tls-cert-file %s
+        tls-key-file %s
+        """;
+    Path certificate = folder.resolve("own.crt");
+    Path file = config(text.formatted(certificate, own));
+    assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
+
+    Files.writeString(file, text.formatted(certificate, other));
+    Outcome outcome = Outcome.of("check-config", file.toString());
+    assertThat(outcome.status()).isEqualTo(1);
+    assertThat(outcome.err())
+        .startsWith(file + ":2: tls-port cannot be had: ")
+        .contains("the key in " + other + " does not belong to the certificate in " + certificate);
   }
 
   @Test

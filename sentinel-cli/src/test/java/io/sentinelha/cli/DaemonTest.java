@@ -15,6 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +83,63 @@ final class DaemonTest {
       assertThat(daemon.output())
           .contains(daemon.pid() + ":X ", " * Sentinel ID is ", "ready to exit");
     }
+  }
+
+  @Test
+  void anAddressThatIsAnnouncedByCommandIsTriedToo() throws Exception {
+    String port = "" + FreePorts.next();
+    Path config =
+        Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\nport " + port + "\n");
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+      for (String name : List.of("announce-ip 127.0.0.1", "announce-port " + FreePorts.next())) {
+        String[] words = ("-p " + port + " sentinel config set " + name).split(" ");
+        assertThat(DaemonProcess.cli(words)).isEqualTo("OK");
+      }
+      await().atMost(PATIENCE).until(() -> daemon.output().contains("nobody listens there"));
+    }
+  }
+
+  /** A file of Redis 7.0 cannot allow it, and libraries send it to whoever says to be newer. */
+  @Test
+  void aLibraryMaySayItsNameWithoutARightToDoSo() throws Exception {
+    String port = "" + FreePorts.next();
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            "bind 127.0.0.1\nport %s\nuser app on >secret &* +client|setname\n".formatted(port));
+    try (DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
+      String login = "--no-auth-warning --user app --pass secret -p " + port;
+      assertThat(DaemonProcess.cli((login + " client setinfo lib-name x").split(" ")))
+          .isEqualTo("OK");
+      assertThat(DaemonProcess.cli((login + " client getname").split(" "))).startsWith("NOPERM");
+      assertThat(daemon.pid()).isPositive();
+    }
+  }
+
+  @Test
+  void aGroupOnIpv6IsNotTakenForSomebodyElse() throws Exception {
+    String port = "" + FreePorts.next();
+    String master = "" + FreePorts.next();
+    Path config =
+        Files.writeString(
+            folder.resolve("s.conf"),
+            "bind ::1\nport %s\nsentinel monitor m ::1 %s 1\n".formatted(port, master));
+    List<String> server = List.of("redis-server", "--port", master, "--bind", "::1", "--save", "");
+    try (DaemonProcess data = DaemonProcess.start(folder, server);
+        DaemonProcess daemon = DaemonProcess.ours(folder, config.toString())) {
+      await().atMost(PATIENCE).until(() -> hellos(master) > 2);
+      assertThat(daemon.output()).doesNotContain("cannot reach it", "+sentinel-same-id");
+      assertThat(data.pid()).isPositive();
+    }
+  }
+
+  /** How often a supervisor has introduced itself by way of this server. */
+  private static int hellos(String port) throws Exception {
+    String counts = DaemonProcess.cli("-h", "::1", "-p", port, "info", "commandstats");
+    Matcher calls = Pattern.compile("cmdstat_publish:calls=(\\d+)").matcher(counts);
+    return calls.find() ? Integer.parseInt(calls.group(1)) : 0;
   }
 
   /** A service manager that changes its mind must not count that as a failure. */

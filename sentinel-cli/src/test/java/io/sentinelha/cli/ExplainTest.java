@@ -165,6 +165,61 @@ final class ExplainTest {
     }
   }
 
+  private static String withLoss(String loss) {
+    return VOTER.replace("\"loss\":{}", "\"loss\":" + loss);
+  }
+
+  @Test
+  void nothingIsSaidToBeLostOnlyIfThatWasCompared() throws Exception {
+    String offsets = "\"atLeastBytes\":0,\"formerOffset\":800,\"keptOffset\":800";
+    String compared = withLoss("{\"certainty\":\"exact\"," + offsets + "}");
+    try (FakeSupervisor supervisor = telling(compared, List.of())) {
+      assertThat(explain(supervisor).out())
+          .contains("  lost    nothing: the old master took no write that is missing");
+    }
+    String firstRelease = withLoss("{" + offsets + "}");
+    try (FakeSupervisor supervisor = telling(firstRelease, List.of())) {
+      assertThat(explain(supervisor).out())
+          .contains("  lost    not known: nothing tells what the old master took last")
+          .doesNotContain("nothing:");
+    }
+  }
+
+  @Test
+  void whoeverComparedTheVeryEndIsBelieved() throws Exception {
+    String exact =
+        withLoss(
+            "{\"certainty\":\"exact\",\"atLeastBytes\":55,\"formerOffset\":855,\"keptOffset\":800,"
+                + "\"missingFrom\":\"2026-01-02T03:04:01Z\",\"missingUntil\":\"2026-01-02T03:04:09Z\"}");
+    try (FakeSupervisor voter = telling(exact, List.of());
+        FakeSupervisor leader =
+            telling(String.format(LEADER, voter.port()), List.of(voter.port()))) {
+      assertThat(explain(leader).out())
+          .contains("  lost    exactly 55 bytes of the old master's stream of writes")
+          .contains("acknowledged after 2026-01-02T03:04:01Z and before 2026-01-02T03:04:09Z")
+          .doesNotContain("in no figure");
+    }
+  }
+
+  @Test
+  void aRestartThatCostDataIsToldWithoutAFailover() throws Exception {
+    String restart =
+        withLoss("{\"certainty\":\"at-least\",\"atLeastBytes\":870,\"keptOffset\":0}")
+            .replace("orders:7", "orders:restart-1dac023d")
+            .replace("\"switched\"", "\"stayed\"")
+            .replace("\"silence\"", "\"went-back\"")
+            .replace(
+                "\"what\":\"voted\",\"subject\":\"AAAA\"",
+                "\"what\":\"restarted\",\"subject\":\"\"");
+    try (FakeSupervisor supervisor = telling(restart, List.of())) {
+      assertThat(explain(supervisor).out())
+          .startsWith("orders was restarted at 10.0.0.1:6379 and was not failed over")
+          .contains("  lost    at least 870 bytes of the master's stream of writes")
+          .contains("sees that the master was restarted")
+          .doesNotContain("old master", "leader");
+    }
+  }
+
   @Test
   void noByteIsSpokenOfWhenNoneIsNamed() throws Exception {
     try (FakeSupervisor voter = telling(VOTER, List.of())) {

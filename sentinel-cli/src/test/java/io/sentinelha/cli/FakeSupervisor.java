@@ -158,6 +158,18 @@ final class FakeSupervisor implements AutoCloseable {
       list(reply, past.peers().stream().map(FakeSupervisor::peer).toList());
     } else if (word.equals("whatif")) {
       forecast(reply);
+    } else if (word.equals("pause") || word.equals("resume")) {
+      StringBuilder heard = new StringBuilder(word);
+      for (int i = 2; i < request.count(); i++) {
+        heard.append('|').append(request.text(i));
+      }
+      reply.simple(heard.toString());
+    } else if (word.equals("switchover")) {
+      if (request.is(request.count() - 1, "1")) {
+        reply.error("ABORTED no majority agreed in time; writes go on as before");
+      } else {
+        reply.ok();
+      }
     } else {
       list(
           reply,

@@ -93,6 +93,38 @@ final class QueryTest {
     assertThat(ask("what-if", "--master", "nosuch").status()).isEqualTo(3);
   }
 
+  @Test
+  void aNodeIsHandedOverBeforeItStops() {
+    assertThat(ask("prestop", "--node", "127.0.0.1:6379").out())
+        .isEqualTo("orders has another master now.\n");
+    assertThat(ask("prestop", "--node", "127.0.0.1:6380").out())
+        .isEqualTo("127.0.0.1:6380 leads nothing.\n");
+    Outcome late = ask("prestop", "--node", "127.0.0.1:6379", "--timeout", "1");
+    assertThat(late.status()).isEqualTo(1);
+    assertThat(late.err()).startsWith("ABORTED no majority");
+  }
+
+  @Test
+  void failoversArePausedAndResumed() throws Exception {
+    assertThat(ask("pause", "orders").out()).isEqualTo("pause|orders|300\n");
+    assertThat(ask("pause", "orders", "--for", "60", "--reason", "new racks").out())
+        .isEqualTo("pause|orders|60|REASON|new racks\n");
+    assertThat(ask("resume", "orders").out()).isEqualTo("resume|orders\n");
+    JsonNode end = new ObjectMapper().readTree(ask("resume", "orders", "--json").out());
+    assertThat(end.get("answer").asText()).isEqualTo("resume|orders");
+    assertThat(ask("pause", "nosuch").status()).isEqualTo(3);
+  }
+
+  @Test
+  void aSwitchoverEndsWithTheNewAddress() throws Exception {
+    JsonNode end =
+        new ObjectMapper().readTree(ask("switchover", "orders", "--yes", "--json").out());
+    assertThat(end.get("kind").asText()).isEqualTo("Switchover");
+    assertThat(end.get("to").asText()).isEqualTo("127.0.0.1:6379");
+    assertThat(ask("switchover", "nosuch").status()).isEqualTo(3);
+    assertThat(ask("switchover", "orders", "--to", "nowhere").status()).isEqualTo(2);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "masters, MasterList, 1, port, 6379",
