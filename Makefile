@@ -1,7 +1,7 @@
 # Each target runs the command that its help text names.
 .DEFAULT_GOAL := help
 .PHONY: help build fmt check test it run sim explore mutations demo diff bench-failover bench-server \
-	bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
+	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults docs clean
 
 MVN ?= mvn -B
@@ -52,6 +52,12 @@ diff: ## the bundled server against redis-server: COMMANDS (default 5000000) gen
 
 bench-failover: ## failover times side by side with redis-sentinel; ROUNDS (default 10)
 	bin/bench failover --rounds $(ROUNDS)
+
+bench-switchover: ## planned failovers under writers, side by side with redis-sentinel; ROUNDS (default 10)
+	bin/bench switchover --rounds $(ROUNDS)
+
+bench-restarts: ## a rolling restart of the data nodes under writers; ROUNDS (default 10)
+	bin/bench restarts --rounds $(ROUNDS)
 
 bench-server: ## speed and memory of the bundled server side by side with redis-server
 	bin/bench server

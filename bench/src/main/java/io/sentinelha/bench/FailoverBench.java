@@ -1,21 +1,18 @@
 package io.sentinelha.bench;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.bench.GroupOptions.Contender;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -38,20 +35,10 @@ public final class FailoverBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--rounds",
-      defaultValue = "10",
-      description = "Per contender (${DEFAULT-VALUE}).")
-  private int rounds;
+  @Mixin private GroupOptions groups = new GroupOptions(1_000);
 
   @Option(names = "--fault", defaultValue = "KILL9", description = "${COMPLETION-CANDIDATES}")
   private Fault fault;
-
-  @Option(names = "--down-after", defaultValue = "1000", description = "Milliseconds.")
-  private int downAfter;
-
-  @Option(names = "--failover-timeout", defaultValue = "10000", description = "Milliseconds.")
-  private int failoverTimeout;
 
   @Option(
       names = "--refused-down-after",
@@ -59,76 +46,24 @@ public final class FailoverBench implements Callable<Integer> {
       description = "connection-refused-down-after-milliseconds of our supervisors; 0 for off.")
   private int refusedDownAfter;
 
-  @Option(
-      names = "--contender",
-      split = ",",
-      defaultValue = "ours,redis",
-      description = "ours, redis, or both (${DEFAULT-VALUE}).")
-  private List<String> contenders;
-
-  @Option(
-      names = "--ours",
-      defaultValue = "bin/sentinel {conf}",
-      description = "Command line of our supervisor (${DEFAULT-VALUE}).")
-  private String ours;
-
-  @Option(
-      names = "--servers",
-      defaultValue = "redis",
-      description =
-          "What the data nodes of all groups are: ours, redis, or mixed, by turns"
-              + " (${DEFAULT-VALUE}).")
-  private Contenders.Servers servers;
-
-  @Option(
-      names = "--our-server",
-      defaultValue = "bin/sentinel server {conf}",
-      description = "Command line of the bundled server (${DEFAULT-VALUE}).")
-  private String ourServer;
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    Path folder = Files.createTempDirectory("failover-bench");
-    List<Contender> all = new ArrayList<>();
-    try {
-      for (String name : contenders) {
-        Group group = Group.start(setup(name), folder.resolve(name));
-        all.add(new Contender(name, group, new ArrayList<>()));
-      }
-      for (int n = 1; n <= rounds; n++) {
-        for (Contender contender : all) {
-          Round round = new RoundRunner(contender.group).run(n);
-          contender.rounds.add(round);
-          out.println(json(contender.name, round));
-          out.flush();
-        }
-      }
-    } finally {
-      all.forEach(contender -> contender.group.close());
-    }
-    all.forEach(contender -> summarize(out, contender.name, contender.rounds));
-    return all.stream().flatMap(c -> c.rounds.stream()).allMatch(Round::isComplete) ? 0 : 1;
+    Map<Contender, List<Round>> all =
+        groups.byTurns(
+            out, linesOfOurs(), (contender, group, number) -> new RoundRunner(group).run(number));
+    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
+    return all.values().stream().flatMap(List::stream).allMatch(Round::isComplete) ? 0 : 1;
   }
 
-  private record Contender(String name, Group group, List<Round> rounds) {}
-
-  private Group.Setup setup(String contender) {
-    List<String> command = Contenders.command(contender, ours);
-    List<String> lines = new ArrayList<>();
-    if (!Contenders.isRedis(contender) && refusedDownAfter > 0) {
-      lines.add(
-          "sentinel connection-refused-down-after-milliseconds "
-              + Group.NAME
-              + " "
-              + refusedDownAfter);
-    }
-    return new Group.Setup(
-        List.of(command, command, command),
-        Contenders.servers(servers, ourServer),
-        downAfter,
-        failoverTimeout,
-        lines);
+  private List<String> linesOfOurs() {
+    return refusedDownAfter > 0
+        ? List.of(
+            "sentinel connection-refused-down-after-milliseconds "
+                + Group.NAME
+                + " "
+                + refusedDownAfter)
+        : List.of();
   }
 
   /**
@@ -141,9 +76,22 @@ public final class FailoverBench implements Callable<Integer> {
    * @param lost acknowledged writes that the new primary does not have
    */
   private record Round(
-      int number, double firstTold, double allTold, double firstWrite, double rejoined, long lost) {
+      double firstTold, double allTold, double firstWrite, double rejoined, long lost)
+      implements Measured {
+
     boolean isComplete() {
       return allTold >= 0 && firstWrite >= 0 && rejoined >= 0;
+    }
+
+    @Override
+    public Map<String, Object> figures() {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("first_told_ms", firstTold);
+      line.put("all_told_ms", allTold);
+      line.put("first_write_ms", firstWrite);
+      line.put("rejoined_ms", rejoined);
+      line.put("lost", lost);
+      return line;
     }
   }
 
@@ -156,22 +104,15 @@ public final class FailoverBench implements Callable<Integer> {
     }
 
     Round run(int number) throws IOException, InterruptedException {
-      group.awaitHealthy(60_000);
-      try (RespClient client = new RespClient(group.primary().port, 500)) {
-        // What earlier rounds wrote would make every later full resynchronisation longer.
-        client.send("FLUSHALL");
-        client.receive(10_000);
-      }
       List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
       try (SentinelWriter writer = new SentinelWriter(ports, "round" + number)) {
         // Steady writing for a while, and a fault at a random phase of the pings.
         LockSupport.parkNanos((1_000 + random.nextInt(1_000)) * 1_000_000L);
-        return measure(number, writer);
+        return measure(writer);
       }
     }
 
-    private Round measure(int number, SentinelWriter writer)
-        throws IOException, InterruptedException {
+    private Round measure(SentinelWriter writer) throws IOException, InterruptedException {
       ServerProcess failing = group.primary();
       long start = System.nanoTime();
       if (fault == Fault.KILL9) {
@@ -182,7 +123,7 @@ public final class FailoverBench implements Callable<Integer> {
       Observation seen = observe(failing.port, start, writer);
       long lost = seen.newPrimary > 0 ? writer.missingOn(seen.newPrimary).size() : -1;
       double rejoined = seen.newPrimary > 0 ? rejoin(failing, seen.newPrimary) : -1;
-      return new Round(number, seen.first, seen.all, seen.write, rejoined, lost);
+      return new Round(seen.first, seen.all, seen.write, rejoined, lost);
     }
 
     private double rejoin(ServerProcess failing, int primary)
@@ -194,25 +135,13 @@ public final class FailoverBench implements Callable<Integer> {
       } else {
         failing.resume();
       }
-      try {
-        Await.until("the former primary follows", 60_000, () -> isBack(failing, primary));
-        return millis(start, System.nanoTime());
-      } catch (IllegalStateException e) {
-        // Groups of redis-sentinel forget it now and then; the next round needs it all the same.
-        try (RespClient client = new RespClient(failing.port, 500)) {
-          client.call("REPLICAOF", "127.0.0.1", Integer.toString(primary));
-        }
-        Await.until("it follows when told to", 60_000, () -> isBack(failing, primary));
-        return -1;
-      }
-    }
-
-    private static boolean isBack(ServerProcess former, int primary) throws IOException {
-      return Group.isLinked(former.port, primary);
+      return FormerPrimary.isTakenBack(failing.port, primary)
+          ? Figures.millis(start, System.nanoTime())
+          : -1;
     }
 
     private Observation observe(int oldPort, long start, SentinelWriter writer) throws IOException {
-      long end = start + (downAfter + 60_000) * 1_000_000L;
+      long end = start + (groups.downAfterMillis() + 60_000) * 1_000_000L;
       Observation seen = new Observation();
       List<RespClient> supervisors = new ArrayList<>();
       try {
@@ -223,7 +152,7 @@ public final class FailoverBench implements Callable<Integer> {
           seen.look(supervisors, oldPort, start);
           Optional<SentinelWriter.Acknowledged> write = writer.firstElsewhere(oldPort, start);
           if (write.isPresent() && seen.write < 0) {
-            seen.write = millis(start, write.get().nanos());
+            seen.write = Figures.millis(start, write.get().nanos());
           }
           LockSupport.parkNanos(1_000_000);
         }
@@ -252,7 +181,7 @@ public final class FailoverBench implements Callable<Integer> {
       for (RespClient supervisor : supervisors) {
         Group.primaryAt(supervisor).filter(p -> p != oldPort).ifPresent(named::add);
       }
-      double now = millis(start, System.nanoTime());
+      double now = Figures.millis(start, System.nanoTime());
       if (!named.isEmpty() && first < 0) {
         first = now;
       }
@@ -263,30 +192,15 @@ public final class FailoverBench implements Callable<Integer> {
     }
   }
 
-  private static double millis(long from, long to) {
-    return Math.round((to - from) / 1e5) / 10.0;
-  }
-
-  private static String json(String contender, Round round) throws JsonProcessingException {
-    Map<String, Object> line = new LinkedHashMap<>();
-    line.put("contender", contender);
-    line.put("round", round.number);
-    line.put("first_told_ms", round.firstTold);
-    line.put("all_told_ms", round.allTold);
-    line.put("first_write_ms", round.firstWrite);
-    line.put("rejoined_ms", round.rejoined);
-    line.put("lost", round.lost);
-    return new ObjectMapper().writeValueAsString(line);
-  }
-
-  private void summarize(PrintWriter out, String contender, List<Round> all) {
+  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
     Figures write = Figures.of(all.stream().map(r -> r.firstWrite).toList());
+    int downAfter = groups.downAfterMillis();
     Figures over = Figures.of(all.stream().map(r -> r.firstWrite - downAfter).toList());
     Figures told = Figures.of(all.stream().map(r -> r.allTold).toList());
     List<Double> back = all.stream().map(r -> r.rejoined).filter(ms -> ms >= 0).toList();
     out.printf(
         "%n%s: %d rounds of %s, down-after %d ms, data nodes: %s%n",
-        contender, all.size(), fault, downAfter, servers.name().toLowerCase(Locale.ROOT));
+        contender.label(), all.size(), fault, downAfter, groups.dataNodes());
     out.println("  fault to first write         " + write);
     out.println("  the same minus down-after    " + over);
     out.println("  fault to all supervisors     " + told);

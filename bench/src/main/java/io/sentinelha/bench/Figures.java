@@ -2,6 +2,7 @@ package io.sentinelha.bench;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToDoubleFunction;
 
 /** The spread of some measurements, in their unit. */
 record Figures(double min, double median, double p90, double max) {
@@ -16,6 +17,16 @@ record Figures(double min, double median, double p90, double max) {
         n % 2 == 1 ? sorted.get(n / 2) : (sorted.get(n / 2 - 1) + sorted.get(n / 2)) / 2;
     double p90 = sorted.get((int) Math.ceil(0.9 * n) - 1);
     return new Figures(sorted.get(0), median, p90, sorted.get(n - 1));
+  }
+
+  /** The spread of one figure of several measurements. */
+  static <T> Figures of(List<T> all, ToDoubleFunction<T> figure) {
+    return of(all.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** Between two moments of {@link System#nanoTime}, to a tenth. */
+  static double millis(long from, long to) {
+    return Math.round((to - from) / 1e5) / 10.0;
   }
 
   @Override

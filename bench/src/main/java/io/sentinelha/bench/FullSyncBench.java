@@ -144,6 +144,6 @@ final class FullSyncBench implements Callable<Integer> {
   }
 
   private static double median(List<Round> all, ToDoubleFunction<Round> figure) {
-    return Figures.of(all.stream().map(figure::applyAsDouble).toList()).median();
+    return Figures.of(all, figure).median();
   }
 }

@@ -10,6 +10,9 @@ import picocli.CommandLine.Command;
     description = "Measurements side by side with redis-sentinel and redis-server.",
     subcommands = {
       FailoverBench.class,
+      SwitchoverBench.class,
+      RestartsBench.class,
+      PartitionBench.class,
       ScaleBench.class,
       ServerBench.class,
       SaveBench.class,

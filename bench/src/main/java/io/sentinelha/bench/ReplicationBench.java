@@ -154,6 +154,6 @@ final class ReplicationBench implements Callable<Integer> {
   }
 
   private static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
-    return Figures.of(runs.stream().map(figure::applyAsDouble).toList()).median();
+    return Figures.of(runs, figure).median();
   }
 }

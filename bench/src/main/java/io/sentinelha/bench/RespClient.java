@@ -126,6 +126,9 @@ public final class RespClient implements AutoCloseable {
     if (value instanceof RespValue.SimpleString simple) {
       return simple.text();
     }
+    if (value instanceof RespValue.ErrorReply error) {
+      return error.message();
+    }
     return value instanceof RespValue.Int number ? Long.toString(number.value()) : "";
   }
 

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -23,10 +25,15 @@ public final class SentinelWriter implements AutoCloseable {
   private static final long POLL_NANOS = 2_000_000;
   private static final int CONNECT_MILLIS = 100;
 
+  /** Keys that are asked for at once. */
+  private static final int ASKED = 1_000;
+
   private final String prefix;
   private final List<Integer> supervisors;
   private final long pauseNanos;
+  private final int overdueMillis;
   private final List<Acknowledged> acknowledged = new ArrayList<>();
+  private final Map<String, Long> errors = new TreeMap<>();
   private final Thread thread;
   private final AtomicLong unconfirmed = new AtomicLong();
   private volatile boolean stopped;
@@ -38,20 +45,31 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   /**
-   * One that rests after each write, where the data must stay few.
+   * One that writes at a steady rate, where the data must stay few.
    *
-   * @param pauseNanos 0 for no rest
+   * @param pauseNanos from one write to the next; 0 for no rest
    */
   public SentinelWriter(List<Integer> supervisors, String prefix, long pauseNanos) {
+    this(supervisors, prefix, pauseNanos, OVERDUE_MILLIS);
+  }
+
+  /**
+   * One with a patience of its own.
+   *
+   * @param overdueMillis how long it waits for an answer before it asks the supervisors anew
+   */
+  SentinelWriter(List<Integer> supervisors, String prefix, long pauseNanos, int overdueMillis) {
     this.supervisors = List.copyOf(supervisors);
     this.prefix = prefix;
     this.pauseNanos = pauseNanos;
+    this.overdueMillis = overdueMillis;
     this.thread = new Thread(this::run, "writer");
     thread.start();
   }
 
   private void run() {
     long sequence = 0;
+    long due = System.nanoTime();
     Optional<Integer> hint = Optional.empty();
     while (!stopped) {
       Optional<Integer> target = hint.isPresent() ? hint : ask();
@@ -64,9 +82,12 @@ public final class SentinelWriter implements AutoCloseable {
         while (!stopped && hint.isEmpty()) {
           client.send("SET", key(++sequence), Long.toString(sequence));
           hint = settle(client, sequence);
-          LockSupport.parkNanos(pauseNanos);
+          // What a late wake-up costs is made up for, a failover is not.
+          due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
+          LockSupport.parkNanos(due - System.nanoTime());
         }
       } catch (IOException e) {
+        failed(String.valueOf(e.getMessage()));
         LockSupport.parkNanos(POLL_NANOS); // Asked again where the primary is.
       }
     }
@@ -76,12 +97,12 @@ public final class SentinelWriter implements AutoCloseable {
   private Optional<Integer> settle(RespClient client, long sequence) throws IOException {
     while (!stopped) {
       try {
-        RespValue reply = client.receive(OVERDUE_MILLIS);
+        RespValue reply = client.receive(overdueMillis);
         if (reply instanceof RespValue.ErrorReply error && error.code().equals("UNCONFIRMED")) {
           unconfirmed.incrementAndGet();
         }
         if (!RespClient.text(reply).equals("OK")) {
-          throw new IOException("refused: " + reply);
+          throw new IOException(RespClient.text(reply));
         }
         synchronized (acknowledged) {
           acknowledged.add(new Acknowledged(sequence, System.nanoTime(), client.port));
@@ -90,11 +111,18 @@ public final class SentinelWriter implements AutoCloseable {
       } catch (SocketTimeoutException e) {
         Optional<Integer> named = ask();
         if (named.isPresent() && named.get() != client.port) {
+          failed("no answer");
           return named;
         }
       }
     }
     return Optional.empty();
+  }
+
+  private void failed(String how) {
+    synchronized (errors) {
+      errors.merge(how, 1L, Long::sum);
+    }
   }
 
   private Optional<Integer> ask() {
@@ -114,6 +142,29 @@ public final class SentinelWriter implements AutoCloseable {
   /** How many writes were answered with the word that no replica may have them. */
   public long unconfirmed() {
     return unconfirmed.get();
+  }
+
+  /** How often a write or a connection failed so far, by what the server or the system said. */
+  Map<String, Long> errors() {
+    synchronized (errors) {
+      return Map.copyOf(errors);
+    }
+  }
+
+  /** How many writes were acknowledged so far. */
+  int count() {
+    synchronized (acknowledged) {
+      return acknowledged.size();
+    }
+  }
+
+  /** The write that was acknowledged last. */
+  Optional<Acknowledged> latest() {
+    synchronized (acknowledged) {
+      return acknowledged.isEmpty()
+          ? Optional.empty()
+          : Optional.of(acknowledged.get(acknowledged.size() - 1));
+    }
   }
 
   /** All writes acknowledged so far. */
@@ -142,18 +193,19 @@ public final class SentinelWriter implements AutoCloseable {
     List<Acknowledged> missing = new ArrayList<>();
     try (RespClient client = new RespClient(port, 500)) {
       List<Acknowledged> all = acknowledged();
-      for (int from = 0; from < all.size(); from += 1_000) {
-        List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + 1_000));
-        for (Acknowledged write : part) {
-          client.send("GET", key(write.sequence));
+      for (int from = 0; from < all.size(); from += ASKED) {
+        List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + ASKED));
+        List<String> words = new ArrayList<>(List.of("MGET"));
+        part.forEach(write -> words.add(key(write.sequence)));
+        client.send(words.toArray(String[]::new));
+        RespValue reply = client.receive(5_000);
+        List<RespValue> values = RespClient.elements(reply);
+        if (values.size() != part.size()) {
+          throw new IOException(port + " does not tell what it has: " + RespClient.text(reply));
         }
-        for (Acknowledged write : part) {
-          RespValue reply = client.receive(5_000);
-          if (reply instanceof RespValue.ErrorReply error) {
-            throw new IOException(port + " does not tell what it has: " + error.message());
-          }
-          if (!RespClient.text(reply).equals(Long.toString(write.sequence))) {
-            missing.add(write);
+        for (int i = 0; i < part.size(); i++) {
+          if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {
+            missing.add(part.get(i));
           }
         }
       }

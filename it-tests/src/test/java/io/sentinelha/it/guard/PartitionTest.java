@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Group;
+import io.sentinelha.bench.Network;
+import io.sentinelha.bench.Network.Host;
 import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
-import io.sentinelha.it.guard.Network.Host;
 import io.sentinelha.resp.RespValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
-package io.sentinelha.it.guard;
+package io.sentinelha.bench;
 
-import io.sentinelha.bench.ServerProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -13,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A few hosts, as network namespaces on one switch, which can be cut apart without any end noticing
- * at once: their packets go nowhere. The tests reach every host over a link of its own that is
+ * at once: their packets go nowhere. This JVM reaches every host over a link of its own that is
  * never cut and that the hosts do not use among each other.
  *
  * <pre>
@@ -21,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * host ──eth0── bridge "apart"        (one pair per host)
  * </pre>
  */
-final class Network {
+public final class Network {
 
   /** A place to run processes. */
-  record Host(String namespace, String port, String outside, String inside) {}
+  public record Host(String namespace, String port, String outside, String inside) {}
 
   private static final String NEEDS =
-      "this test cuts a network between network namespaces: it needs root and the ip program"
+      "cutting a network between network namespaces needs root and the ip program"
           + " (Debian: apt-get install iproute2)";
   private static final long LONGEST_COMMAND_SECONDS = 20;
   private static final String TOGETHER = "together";
@@ -42,9 +41,9 @@ final class Network {
   /**
    * Makes the switch, without hosts.
    *
-   * @throws AssertionError where that is not possible, saying what is missing
+   * @throws IllegalStateException where that is not possible, saying what is missing
    */
-  void open() throws IOException, InterruptedException {
+  public void open() throws IOException, InterruptedException {
     subnet = freeSubnet();
     try {
       ip("netns", "add", middle);
@@ -53,7 +52,7 @@ final class Network {
         inMiddle("link", "set", bridge, "up");
       }
     } catch (IOException e) {
-      throw new AssertionError(NEEDS + ": " + e.getMessage(), e);
+      throw new IllegalStateException(NEEDS + ": " + e.getMessage(), e);
     }
   }
 
@@ -68,7 +67,7 @@ final class Network {
     }
   }
 
-  Host addHost() throws IOException, InterruptedException {
+  public Host addHost() throws IOException, InterruptedException {
     int number = hosts.size() + 1;
     String namespace = id + "h" + number;
     String port = "p" + number;
@@ -82,12 +81,7 @@ final class Network {
     ip("netns", "add", namespace);
     in(namespace, "link", "set", "lo", "up");
 
-    ip(
-        "link", "add", port, "netns", middle, "type", "veth", "peer", "name", "eth0", "netns",
-        namespace);
-    in(namespace, "address", "add", inside + "/24", "dev", "eth0");
-    in(namespace, "link", "set", "eth0", "up");
-    inMiddle("link", "set", port, "master", TOGETHER, "up");
+    connect(host);
 
     ip("link", "add", outer, "type", "veth", "peer", "name", "eth1", "netns", namespace);
     in(namespace, "address", "add", far + "/30", "dev", "eth1");
@@ -97,25 +91,58 @@ final class Network {
     return host;
   }
 
+  private void connect(Host host) throws IOException, InterruptedException {
+    ip(
+        "link",
+        "add",
+        host.port,
+        "netns",
+        middle,
+        "type",
+        "veth",
+        "peer",
+        "name",
+        "eth0",
+        "netns",
+        host.namespace);
+    in(host.namespace, "address", "add", host.inside + "/24", "dev", "eth0");
+    in(host.namespace, "link", "set", "eth0", "up");
+    inMiddle("link", "set", host.port, "master", TOGETHER, "up");
+  }
+
   private static String outer(String namespace) {
     return namespace + "m";
   }
 
   /** From now on the host hears nobody and nobody hears it. */
-  void cutOff(Host host) throws IOException, InterruptedException {
+  public void cutOff(Host host) throws IOException, InterruptedException {
     inMiddle("link", "set", host.port, "master", APART);
   }
 
-  void heal(Host host) throws IOException, InterruptedException {
+  public void heal(Host host) throws IOException, InterruptedException {
     inMiddle("link", "set", host.port, "master", TOGETHER);
   }
 
   /** Starts a server on a host. */
-  ServerProcess start(Host host, List<String> command, Path folder, String name, int port)
+  public ServerProcess start(Host host, List<String> command, Path folder, String name, int port)
       throws IOException {
     List<String> words = new ArrayList<>(List.of("ip", "netns", "exec", host.namespace));
     words.addAll(command);
     return ServerProcess.start(words, folder, name, port);
+  }
+
+  /** Gives a host another network card with the same name and address. */
+  public void replaceCard(Host host) throws IOException, InterruptedException {
+    inMiddle("link", "delete", host.port);
+    connect(host);
+  }
+
+  /** Pulls a host's cable out, or puts it back in: the host notices either at once. */
+  public void plug(Host host, boolean in) throws IOException, InterruptedException {
+    in(host.namespace, "link", "set", "eth0", in ? "up" : "down");
+    if (in) {
+      in(host.namespace, "route", "replace", "224.0.0.0/4", "dev", "eth0");
+    }
   }
 
   private void inMiddle(String... words) throws IOException, InterruptedException {
@@ -143,7 +170,7 @@ final class Network {
   }
 
   /** Takes everything away that is there; processes must have ended. */
-  void remove() throws IOException, InterruptedException {
+  public void remove() throws IOException, InterruptedException {
     List<String> names = new ArrayList<>(hosts.stream().map(Host::namespace).toList());
     names.add(middle);
     for (String name : names) {
