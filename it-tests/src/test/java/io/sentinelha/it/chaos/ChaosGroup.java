@@ -19,6 +19,16 @@ final class ChaosGroup implements AutoCloseable {
   /** With this line the supervisors know the servers by name, and not by address. */
   static final String BY_NAME = "sentinel resolve-hostnames yes";
 
+  /** With these the supervisors know each other by name, too, and keep a list of members. */
+  static final String[] MEMBERS = {
+    BY_NAME,
+    "node.name sup@supervisor{n}.group",
+    "cluster.secret nobody-guesses-that",
+    "cluster.discovery static",
+    "cluster.static.seeds sup@supervisor0.group,sup@supervisor1.group,sup@supervisor2.group",
+    "cluster.retry 500ms"
+  };
+
   private static final int SERVER_PORT = 6379;
   private static final int SUPERVISOR_PORT = 26379;
   private static final int FIRST_SERVER = 11;
@@ -32,25 +42,29 @@ final class ChaosGroup implements AutoCloseable {
   final List<Node> supervisors = new ArrayList<>();
 
   private final Images images;
+  private final int downAfterMillis;
+  private final List<String> more;
   private final boolean isByName;
 
-  private ChaosGroup(Subnet subnet, Images images, boolean isByName) {
-    this.subnet = subnet;
+  private ChaosGroup(Images images, int downAfterMillis, List<String> more) {
+    this.subnet = Subnet.create();
     this.images = images;
-    this.isByName = isByName;
+    this.downAfterMillis = downAfterMillis;
+    this.more = more;
+    this.isByName = more.contains(BY_NAME);
   }
 
   /**
    * Starts everything and waits until everybody knows everybody.
    *
-   * @param more lines for every supervisor's configuration
+   * @param more lines for every supervisor's configuration, {@code {n}} being its number
    */
   static ChaosGroup start(Images images, int downAfterMillis, String... more) {
-    ChaosGroup group = new ChaosGroup(Subnet.create(), images, List.of(more).contains(BY_NAME));
+    ChaosGroup group = new ChaosGroup(images, downAfterMillis, List.of(more));
     try {
       for (int i = 0; i < SIZE; i++) {
         group.servers.add(group.server(i, FIRST_SERVER + i));
-        group.supervisors.add(group.supervisor(i, downAfterMillis, List.of(more)));
+        group.supervisors.add(group.supervisor(i, FIRST_SUPERVISOR + i));
       }
       Startables.deepStart(
               Stream.of(group.servers, group.supervisors)
@@ -77,6 +91,16 @@ final class ChaosGroup implements AutoCloseable {
     return next;
   }
 
+  /** The same for a supervisor. */
+  Node replaceSupervisor(Node old) {
+    old.close();
+    int index = supervisors.indexOf(old);
+    Node next = supervisor(index, FIRST_SUPERVISOR + SIZE + index);
+    supervisors.set(index, next);
+    next.container().start();
+    return next;
+  }
+
   private Node server(int index, int host) {
     List<String> lines = new ArrayList<>();
     lines.add("dir /data");
@@ -95,24 +119,18 @@ final class ChaosGroup implements AutoCloseable {
     return new Node(name, images, images.redis(), subnet, host, SERVER_PORT, conf);
   }
 
-  private Node supervisor(int index, int downAfterMillis, List<String> more) {
+  private Node supervisor(int index, int host) {
     List<String> lines = new ArrayList<>();
     lines.add("port " + SUPERVISOR_PORT);
     String primary = isByName ? "redis0" : subnet.address(FIRST_SERVER);
     lines.add("sentinel monitor " + NAME + " " + primary + " 6379 2");
     lines.add("sentinel down-after-milliseconds " + NAME + " " + downAfterMillis);
     lines.add("sentinel failover-timeout " + NAME + " 20000");
-    lines.addAll(more);
+    more.forEach(line -> lines.add(line.replace("{n}", Integer.toString(index))));
     String file = "/data/sentinel.conf";
     Node.Conf conf = new Node.Conf(file, text(lines), List.of("run", file));
     return new Node(
-        "supervisor" + index,
-        images,
-        images.supervisor(),
-        subnet,
-        FIRST_SUPERVISOR + index,
-        SUPERVISOR_PORT,
-        conf);
+        "supervisor" + index, images, images.supervisor(), subnet, host, SUPERVISOR_PORT, conf);
   }
 
   private static String text(List<String> lines) {
@@ -138,7 +156,10 @@ final class ChaosGroup implements AutoCloseable {
       List<RespValue> reply =
           RespClient.elements(client.call("SENTINEL", "get-master-addr-by-name", NAME));
       String address = RespClient.text(reply.get(0));
-      return servers.stream().filter(s -> s.address.equals(address)).findFirst().orElseThrow();
+      return servers.stream()
+          .filter(s -> s.address.equals(address))
+          .findFirst()
+          .orElseThrow(() -> new IOException(address + " is the address of none of the servers"));
     }
   }
 

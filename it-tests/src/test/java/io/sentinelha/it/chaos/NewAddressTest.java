@@ -26,4 +26,21 @@ final class NewAddressTest {
         },
         ChaosGroup.BY_NAME);
   }
+
+  @Test
+  void aSupervisorTakesItsPlaceAgainWhileTheOldPrimaryIsDead() throws Exception {
+    Chaos.with(
+        DOWN_AFTER_MILLIS,
+        group -> {
+          Node old = group.servers.get(0);
+          old.close();
+          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          group.replaceSupervisor(group.supervisors.get(0));
+          group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+
+          group.replace(old);
+          group.awaitHealthy(primary);
+        },
+        ChaosGroup.MEMBERS);
+  }
 }

@@ -44,7 +44,7 @@ final class Node implements AutoCloseable {
     this.container =
         labelled(image)
             .withNetwork(subnet.network())
-            .withNetworkAliases(name)
+            .withNetworkAliases(name, name + ".group")
             .withCopyToContainer(Transferable.of(conf.text(), WRITABLE), conf.file())
             .withCommand(conf.command().toArray(String[]::new))
             .withCreateContainerCmdModifier(command -> command.withIpv4Address(address));

@@ -30,6 +30,12 @@ final class EncryptedTest {
   private static final Group.Secrets SECRETS = new Group.Secrets("for-supervisors", "for-servers");
   private static final String USER = "app";
 
+  /** As the page about operating has them. */
+  private static final String CLIENT_RIGHTS =
+      "+ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name"
+          + " +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas"
+          + " +sentinel|slaves";
+
   @TempDir private Path folder;
   private final List<ServerProcess> processes = new ArrayList<>();
   private List<Integer> ports = List.of();
@@ -67,9 +73,10 @@ final class EncryptedTest {
               "sentinel auth-user orders " + USER,
               "sentinel auth-pass orders " + SECRETS.server(),
               "user default off",
-              "user " + USER + " on >" + SECRETS.supervisor() + " &* +@all -shutdown",
-              "sentinel sentinel-user " + USER,
-              "sentinel sentinel-pass " + SECRETS.supervisor()));
+              "user " + USER + " on >" + SECRETS.supervisor() + " &* " + CLIENT_RIGHTS,
+              "user peer on >for-peers &* +@all -shutdown",
+              "sentinel sentinel-user peer",
+              "sentinel sentinel-pass for-peers"));
       run("supervisor" + i, List.of(Product.launcher()), lines, ports.get(i));
     }
   }

@@ -1,0 +1,80 @@
+package io.sentinelha.it.bundled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.Group;
+import io.sentinelha.bench.RespClient;
+import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.it.DataServers;
+import io.sentinelha.it.Product;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** All data servers were down, and the one with the newest data comes back last. */
+final class AllDownTest {
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @EnumSource(names = {"BUNDLED", "REDIS"})
+  void olderDataDoNotReplaceTheNewest(DataServers kind) throws IOException, InterruptedException {
+    List<List<String>> servers =
+        kind.commands("--appendonly", "yes", "--enable-debug-command", "yes");
+    try (Group group = Group.start(Product.group(2_000, servers), folder)) {
+      ServerProcess oldest = group.primary();
+      write(group, "first");
+      oldest.kill();
+      ServerProcess newest = group.server(group.awaitSwitch(Bundled.PATIENCE_MILLIS));
+      ServerProcess other =
+          group.servers().stream()
+              .filter(s -> s != oldest && s != newest)
+              .findFirst()
+              .orElseThrow();
+      Await.until(
+          "the other replica follows",
+          Bundled.PATIENCE_MILLIS,
+          () -> group.follows(other.port, newest.port));
+      write(group, "second");
+      other.kill();
+      write(group, "last");
+      newest.kill();
+
+      oldest.restart();
+      other.restart();
+      Await.until(
+          "the newest is waited for", Bundled.PATIENCE_MILLIS, () -> isPrimaryAwaited(group));
+      newest.restart();
+
+      group.awaitHealthy(Bundled.PATIENCE_MILLIS);
+      assertThat(group.primary()).isSameAs(newest);
+      Bundled.awaitSameData(group);
+      assertThat(Bundled.keys(group, newest.port)).isEqualTo(3);
+    }
+  }
+
+  private static void write(Group group, String key) throws IOException {
+    try (RespClient client = group.serverAt(group.primary().port)) {
+      client.call("SET", key, "written");
+    }
+  }
+
+  /** Whoever notices first: another may still be busy with the failover before. */
+  private static boolean isPrimaryAwaited(Group group) throws IOException {
+    for (var supervisor : group.supervisors()) {
+      try (RespClient client = group.supervisorAt(supervisor.port)) {
+        String reason =
+            RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME))
+                .getOrDefault("failover-paused-reason", "");
+        if (reason.contains("all were down")) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}

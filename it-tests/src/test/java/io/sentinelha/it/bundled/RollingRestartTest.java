@@ -1,0 +1,54 @@
+package io.sentinelha.it.bundled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Group;
+import io.sentinelha.bench.SentinelWriter;
+import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.it.DataServers;
+import io.sentinelha.it.Product;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All bundled servers of a group are told to end, one after the other, while somebody writes. */
+final class RollingRestartTest {
+
+  /** No server is away for so long: whatever moves the primary is no failover. */
+  private static final int DOWN_AFTER_MILLIS = 120_000;
+
+  private static final int END_SECONDS = 30;
+  private static final int STEADY_WRITES = 100;
+
+  @TempDir private Path folder;
+
+  @Test
+  void masterHandsOverBeforeItEnds() throws IOException, InterruptedException {
+    Group.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
+    try (Group group = Group.start(setup, folder)) {
+      SentinelWriter all = Bundled.calmWriter(group, "all");
+      try (SentinelWriter writer = all) {
+        for (ServerProcess server : group.servers()) {
+          Bundled.awaitWrites(List.of(writer), writer.acknowledged().size() + STEADY_WRITES);
+          restart(group, server, writer);
+        }
+      }
+      assertThat(all.missingOn(group.primary().port)).isEmpty();
+    }
+  }
+
+  private static void restart(Group group, ServerProcess server, SentinelWriter writer)
+      throws IOException, InterruptedException {
+    boolean leads = server.port == group.primary().port;
+    long told = System.nanoTime();
+    assertThat(server.terminate(END_SECONDS)).as(server.output()).isZero();
+    if (leads) {
+      group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      Bundled.awaitWritesElsewhere(List.of(writer), server.port, told);
+    }
+    server.restart();
+    group.awaitHealthy(Bundled.PATIENCE_MILLIS);
+  }
+}

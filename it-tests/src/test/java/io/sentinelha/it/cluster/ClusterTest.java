@@ -1,0 +1,130 @@
+package io.sentinelha.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.RespClient;
+import io.sentinelha.bench.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class ClusterTest {
+
+  @Test
+  void st1OneCommandMakesAGroupThatFailsOver(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    try (Seeds seeds = new Seeds(folder, 3)) {
+      seeds.awaitTogether();
+      seeds.watch();
+      for (ServerProcess supervisor : seeds.supervisors) {
+        Await.until(
+            "the replica and the others are known",
+            Seeds.PATIENCE_MILLIS,
+            () -> isReady(supervisor));
+      }
+      seeds.master.kill();
+      seeds.awaitReplicaPromoted();
+
+      whoLostItsDiskTakesItsPlaceAgain(seeds, folder);
+      nobodyComesBackUnderAnotherName(seeds, folder);
+    }
+  }
+
+  /** By the standard a member would have to be down for a day. */
+  @Test
+  void c12WhereRemovalIsTurnedOnByACommandItCountsAtOnce(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    try (Seeds seeds = new Seeds(folder, 3)) {
+      seeds.awaitTogether();
+      seeds.supervisors.get(2).kill();
+      for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
+        assertThat(set(supervisor, "cluster.name", "other"))
+            .contains("change the file and restart");
+        assertThat(set(supervisor, "cluster.autoclean", "soon"))
+            .contains("must be on, off or a time");
+        assertThat(set(supervisor, "cluster.autoclean-min-members", "2")).isEqualTo("OK");
+        assertThat(set(supervisor, "cluster.autoclean", "1s")).isEqualTo("OK");
+        assertThat(
+                RespClient.toMap(
+                    Seeds.ask(supervisor, "SENTINEL", "CONFIG", "GET", "cluster.autoclean")))
+            .containsEntry("cluster.autoclean", "1s");
+      }
+      for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
+        Await.until(
+            "the dead one is removed",
+            Seeds.PATIENCE_MILLIS,
+            () -> "2".equals(Seeds.status(supervisor).get("members")));
+      }
+    }
+  }
+
+  @Test
+  void membersThatArePausedVoteForAnOrderOnly(@TempDir Path folder) throws IOException {
+    try (Seeds seeds = new Seeds(folder, 3)) {
+      seeds.awaitTogether();
+      seeds.watch();
+      for (ServerProcess supervisor : seeds.supervisors) {
+        Await.until("all are known", Seeds.PATIENCE_MILLIS, () -> isReady(supervisor));
+      }
+      Await.until(
+          "all are paused",
+          Seeds.PATIENCE_MILLIS,
+          () ->
+              Seeds.answer(seeds.supervisors.get(0), "SENTINEL", "PAUSE", "m")
+                  .equals("Paused at 3 of 3 supervisors"));
+      assertThat(Seeds.answer(seeds.supervisors.get(1), "SENTINEL", "SWITCHOVER", "m"))
+          .isEqualTo("OK");
+      seeds.awaitReplicaPromoted();
+    }
+  }
+
+  private static String set(ServerProcess supervisor, String name, String value)
+      throws IOException {
+    return Seeds.answer(supervisor, "SENTINEL", "CONFIG", "SET", name, value);
+  }
+
+  private static boolean isReady(ServerProcess supervisor) throws IOException {
+    Map<String, String> m = RespClient.toMap(Seeds.ask(supervisor, "SENTINEL", "MASTER", "m"));
+    return "1".equals(m.get("num-slaves"))
+        && "2".equals(m.get("num-other-sentinels"))
+        && "1000".equals(m.get("down-after-milliseconds"));
+  }
+
+  /** M23: without a command, and it watches what the others do. */
+  private static void whoLostItsDiskTakesItsPlaceAgain(Seeds seeds, Path folder)
+      throws IOException, InterruptedException {
+    ServerProcess lost = seeds.supervisors.get(2);
+    String before = Seeds.status(lost).get("id");
+    lost.kill();
+    Path own = folder.resolve("s2");
+    Files.delete(own.resolve("sentinel.conf"));
+    Files.delete(own.resolve("sentinel.conf.cluster.json"));
+    ServerProcess again = seeds.start(2, lost.port, seeds.name(2));
+    seeds.supervisors.set(2, again);
+
+    Await.until(
+        "it knows the master",
+        Seeds.PATIENCE_MILLIS,
+        () -> Seeds.masterPort(again) == seeds.replica.port);
+    assertThat(Seeds.status(again)).containsEntry("members", "3");
+    assertThat(Seeds.status(again).get("id")).isNotEqualTo(before);
+  }
+
+  /** M21. */
+  private static void nobodyComesBackUnderAnotherName(Seeds seeds, Path folder)
+      throws IOException, InterruptedException {
+    ServerProcess renamed = seeds.supervisors.get(0);
+    renamed.kill();
+    Path conf = folder.resolve("s0").resolve("sentinel.conf");
+    String text = Files.readString(conf);
+    Files.writeString(conf, text.replace("node.name sup1@", "node.name other@"));
+    renamed.restart();
+
+    assertThat(renamed.waitForEnd(60)).isEqualTo(1);
+    assertThat(renamed.output()).contains("the cluster knows this supervisor as sup1@127.0.0.1");
+  }
+}

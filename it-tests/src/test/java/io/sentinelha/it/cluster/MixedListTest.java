@@ -1,0 +1,64 @@
+package io.sentinelha.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.Ports;
+import io.sentinelha.bench.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two members of a list, and a redis-sentinel that watches the same master. */
+final class MixedListTest {
+
+  @Test
+  void p2ItsVoteIsCountedAndNeeded(@TempDir Path folder) throws IOException, InterruptedException {
+    try (Seeds seeds = new Seeds(folder, 2)) {
+      seeds.awaitTogether();
+      seeds.watch();
+      try (ServerProcess plain = redisSentinel(folder, seeds.master.port)) {
+        for (ServerProcess supervisor : seeds.supervisors) {
+          Await.until(
+              "three vote", Seeds.PATIENCE_MILLIS, () -> quorum(supervisor).startsWith("OK 3"));
+        }
+        seeds.supervisors.remove(1).kill();
+        seeds.master.kill();
+        seeds.awaitReplicaPromoted();
+        Await.until(
+            "redis-sentinel follows",
+            Seeds.PATIENCE_MILLIS,
+            () -> Seeds.masterPort(plain) == seeds.replica.port);
+      }
+      ServerProcess last = seeds.supervisors.get(0);
+      Await.until(
+          "one of three is none", Seeds.PATIENCE_MILLIS, () -> quorum(last).startsWith("NOQUORUM"));
+      Await.until(
+          "the other member is missed",
+          Seeds.PATIENCE_MILLIS,
+          () -> "lost".equals(Seeds.status(last).get("quorum")));
+      assertThat(Seeds.answer(last, "SENTINEL", "CLUSTER", "LEAVE")).startsWith("NOQUORUM");
+    }
+  }
+
+  private static String quorum(ServerProcess supervisor) throws IOException {
+    return Seeds.answer(supervisor, "SENTINEL", "CKQUORUM", "m");
+  }
+
+  private static ServerProcess redisSentinel(Path folder, int master) throws IOException {
+    int port = Ports.free(1).get(0);
+    Path own = Files.createDirectories(folder.resolve("plain"));
+    Path conf = own.resolve("sentinel.conf");
+    Files.write(
+        conf,
+        List.of(
+            "port " + port,
+            "sentinel monitor m 127.0.0.1 " + master + " 2",
+            "sentinel down-after-milliseconds m 1000"));
+    return ServerProcess.start(
+        List.of("redis-server", conf.toString(), "--sentinel"), own, "redis-sentinel", port);
+  }
+}

@@ -1,0 +1,139 @@
+package io.sentinelha.it.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.Ports;
+import io.sentinelha.bench.RespClient;
+import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.RespValue;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Supervisors that look for each other in a list, a master and its replica. */
+final class Seeds implements AutoCloseable {
+
+  static final int PATIENCE_MILLIS = 60_000;
+
+  private static final int TIMEOUT_MILLIS = 5_000;
+
+  final List<ServerProcess> supervisors = new ArrayList<>();
+  final ServerProcess master;
+  final ServerProcess replica;
+  private final Path folder;
+  private final List<Integer> bus;
+
+  Seeds(Path folder, int count) throws IOException {
+    this.folder = folder;
+    List<Integer> ports = Ports.free(2 * count + 2);
+    this.bus = ports.subList(count, 2 * count);
+    for (int i = 0; i < count; i++) {
+      supervisors.add(start(i, ports.get(i), name(i)));
+    }
+    int at = ports.get(2 * count);
+    master = server("master", at, List.of());
+    replica =
+        server("replica", ports.get(2 * count + 1), List.of("--replicaof", "127.0.0.1 " + at));
+  }
+
+  String name(int index) {
+    return "sup" + (index + 1) + "@127.0.0.1:" + bus.get(index);
+  }
+
+  /** Another process in a folder of its own, under any name. */
+  ServerProcess start(int index, int port, String name) throws IOException {
+    Path own = Files.createDirectories(folder.resolve("s" + index));
+    String seeds = bus.stream().map(b -> name(bus.indexOf(b))).collect(Collectors.joining(","));
+    Path conf = own.resolve("sentinel.conf");
+    if (!Files.exists(conf)) {
+      Files.write(
+          conf,
+          List.of(
+              "port " + port,
+              "bind 127.0.0.1",
+              "node.name " + name,
+              "cluster.secret nobody-guesses-that",
+              "cluster.discovery static",
+              "cluster.static.seeds " + seeds,
+              "cluster.retry 500ms"));
+    }
+    return ServerProcess.start(
+        List.of(Product.launcher(), conf.toString()), own, "supervisor", port);
+  }
+
+  private ServerProcess server(String name, int port, List<String> more) throws IOException {
+    List<String> words =
+        new ArrayList<>(List.of("redis-server", "--port", Integer.toString(port), "--save", ""));
+    words.addAll(more);
+    return ServerProcess.start(words, folder.resolve(name), name, port);
+  }
+
+  static RespValue ask(ServerProcess whom, String... words) throws IOException {
+    try (RespClient client = new RespClient(whom.port, TIMEOUT_MILLIS)) {
+      return client.call(words);
+    }
+  }
+
+  static String answer(ServerProcess whom, String... words) throws IOException {
+    return RespClient.text(ask(whom, words));
+  }
+
+  /** One order is enough for all. */
+  void watch() throws IOException {
+    String port = Integer.toString(master.port);
+    assertThat(answer(supervisors.get(1), "SENTINEL", "MONITOR", "m", "127.0.0.1", port, "2"))
+        .isEqualTo("OK");
+    assertThat(
+            answer(supervisors.get(0), "SENTINEL", "SET", "m", "down-after-milliseconds", "1000"))
+        .isEqualTo("OK");
+  }
+
+  void awaitReplicaPromoted() {
+    for (ServerProcess supervisor : supervisors) {
+      Await.until(
+          "the replica is the master",
+          PATIENCE_MILLIS,
+          () -> masterPort(supervisor) == replica.port);
+    }
+  }
+
+  /** Waits until each of these hears all members, and all have the same list. */
+  void awaitTogether() {
+    Await.until(
+        "all are members",
+        PATIENCE_MILLIS,
+        () -> {
+          for (ServerProcess supervisor : supervisors) {
+            Map<String, String> status = status(supervisor);
+            if (!Integer.toString(supervisors.size()).equals(status.get("members"))
+                || !"ok".equals(status.get("quorum"))) {
+              return false;
+            }
+          }
+          return true;
+        });
+  }
+
+  static Map<String, String> status(ServerProcess supervisor) throws IOException {
+    return RespClient.toMap(ask(supervisor, "SENTINEL", "CLUSTER", "STATUS"));
+  }
+
+  static int masterPort(ServerProcess supervisor) throws IOException {
+    List<RespValue> address =
+        RespClient.elements(ask(supervisor, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", "m"));
+    return address.size() < 2 ? 0 : Integer.parseInt(RespClient.text(address.get(1)));
+  }
+
+  @Override
+  public void close() {
+    supervisors.forEach(ServerProcess::close);
+    master.close();
+    replica.close();
+  }
+}

@@ -1,0 +1,133 @@
+package io.sentinelha.it.discovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.bench.Network;
+import io.sentinelha.bench.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Hosts of their own, on one switch. */
+final class MulticastTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  @TempDir private Path folder;
+  private final Network network = new Network();
+  private final List<ServerProcess> processes = new ArrayList<>();
+
+  @BeforeEach
+  void open() throws IOException, InterruptedException {
+    network.open();
+  }
+
+  @AfterEach
+  void close() throws IOException, InterruptedException {
+    for (ServerProcess process : processes) {
+      process.kill();
+    }
+    network.remove();
+  }
+
+  private void start(Network.Host host, String name, String nodes) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Callers.class.getName()));
+    command.addAll(List.of(nodes.strip().split("\\s+")));
+    processes.add(network.start(host, command, folder, name, 0));
+  }
+
+  /** What a node has said last. */
+  private String last(String node) throws IOException {
+    String said = "";
+    try (var files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        for (String line : Files.readAllLines(file)) {
+          said = line.startsWith(node + " ") ? line.substring(node.length() + 1) : said;
+        }
+      }
+    }
+    return said;
+  }
+
+  private void assertFinds(String node, String... names) {
+    await(node + " finds " + List.of(names))
+        .atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(last(node)).isEqualTo(List.of(names).toString()));
+  }
+
+  @Test
+  void mc1And5And6HowFarACallReachesIsSet() throws IOException, InterruptedException {
+    // In pairs: ordinary ones, ones that are not heard on their own host, and ones heard only
+    // there.
+    start(
+        network.addHost(),
+        "first",
+        """
+        s1@198.18.0.1 4369 198.18.0.1 1 true   s2@198.18.0.1 4369 198.18.0.1 1 true
+        q1@198.18.0.1 4370 198.18.0.1 1 false  q2@198.18.0.1 4370 198.18.0.1 1 false
+        t1@198.18.0.1 4371 198.18.0.1 0 true   t2@198.18.0.1 4371 198.18.0.1 0 true
+        """);
+    start(
+        network.addHost(),
+        "second",
+        """
+        s3@198.18.0.2 4369 198.18.0.2 1 true
+        q3@198.18.0.2 4370 198.18.0.2 1 false
+        t3@198.18.0.2 4371 198.18.0.2 0 true
+        """);
+    assertFinds("s1@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.1", "s3@198.18.0.2");
+    assertFinds("s3@198.18.0.2", "s1@198.18.0.1", "s2@198.18.0.1", "s3@198.18.0.2");
+    assertFinds("q1@198.18.0.1", "q1@198.18.0.1", "q3@198.18.0.2");
+    assertFinds("q3@198.18.0.2", "q1@198.18.0.1", "q2@198.18.0.1", "q3@198.18.0.2");
+    assertFinds("t1@198.18.0.1", "t1@198.18.0.1", "t2@198.18.0.1");
+    assertFinds("t3@198.18.0.2", "t3@198.18.0.2");
+  }
+
+  @Test
+  void mc4ANodeThatStartsWithoutANetworkIsFoundLater() throws IOException, InterruptedException {
+    start(network.addHost(), "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
+    Network.Host late = network.addHost();
+    network.plug(late, false);
+    start(
+        late, "second", "s2@198.18.0.2 4369 198.18.0.2 1 false s3@198.18.0.2 4369 0.0.0.0 1 false");
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> assertThat(last("s3@198.18.0.2")).contains("no network leads to the group"));
+
+    network.plug(late, true);
+
+    assertFinds("s1@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2", "s3@198.18.0.2");
+    assertFinds("s2@198.18.0.2", "s1@198.18.0.1", "s2@198.18.0.2");
+    assertFinds("s3@198.18.0.2", "s1@198.18.0.1", "s3@198.18.0.2");
+  }
+
+  @Test
+  void whoGetsAnotherNetworkCardIsFoundAgain() throws IOException, InterruptedException {
+    Network.Host first = network.addHost();
+    start(first, "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
+    Network.Host changing = network.addHost();
+    start(changing, "second", "s2@198.18.0.2 4369 198.18.0.2 1 true");
+    assertFinds("s1@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2");
+
+    network.replaceCard(changing); // And all memberships with it.
+
+    start(first, "third", "s3@198.18.0.1 4369 198.18.0.1 1 true");
+    assertFinds("s3@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2", "s3@198.18.0.1");
+  }
+}

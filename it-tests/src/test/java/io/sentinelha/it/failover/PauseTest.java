@@ -1,0 +1,78 @@
+package io.sentinelha.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.Group;
+import io.sentinelha.bench.RespClient;
+import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.it.Product;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Maintenance: a master that dies while failovers are paused is replaced when they are resumed. */
+final class PauseTest {
+
+  private static final int PATIENCE_MILLIS = 60_000;
+
+  @Test
+  void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    try (Group group = Group.start(Product.group(1_000), folder)) {
+      Await.until(
+          "all have taken it",
+          PATIENCE_MILLIS,
+          () ->
+              ask(group, 0, "PAUSE", Group.NAME, "3600", "REASON", "new racks")
+                  .contains("Paused at 3 of 3 supervisors"));
+      int before = group.primary().port;
+      group.primary().kill();
+      for (ServerProcess supervisor : group.supervisors()) {
+        Await.until(
+            "a failover would begin",
+            PATIENCE_MILLIS,
+            () -> supervisor.output().contains("+failover-held-back"));
+      }
+      assertThat(ask(group, 1, "CKQUORUM", Group.NAME)).contains("PAUSED 3 usable", "new racks");
+
+      // Nobody is left who could tell the first one: it knows from its disk.
+      for (ServerProcess supervisor : group.supervisors()) {
+        supervisor.kill();
+      }
+      group.supervisors().get(0).restart();
+      Await.until("it is paused", PATIENCE_MILLIS, () -> isPaused(group, 0));
+      group.supervisors().get(1).restart();
+      group.supervisors().get(2).restart();
+      Await.until(
+          "the others are", PATIENCE_MILLIS, () -> isPaused(group, 1) && isPaused(group, 2));
+      for (int i = 0; i < group.supervisors().size(); i++) {
+        try (RespClient client = group.supervisorAt(group.supervisors().get(i).port)) {
+          assertThat(Group.primaryAt(client)).isEqualTo(Optional.of(before));
+        }
+      }
+
+      assertThat(ask(group, 2, "RESUME", Group.NAME)).contains("Resumed at ");
+      assertThat(group.awaitSwitch(PATIENCE_MILLIS)).isNotEqualTo(before);
+    }
+  }
+
+  private static String ask(Group group, int supervisor, String... words) throws IOException {
+    String[] all = new String[words.length + 1];
+    all[0] = "SENTINEL";
+    System.arraycopy(words, 0, all, 1, words.length);
+    try (RespClient client = group.supervisorAt(group.supervisors().get(supervisor).port)) {
+      return client.call(all).toString();
+    }
+  }
+
+  private static boolean isPaused(Group group, int supervisor) throws IOException {
+    try (RespClient client = group.supervisorAt(group.supervisors().get(supervisor).port)) {
+      Map<String, String> master = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+      return "paused by an operator: new racks".equals(master.get("failover-paused-reason"));
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package io.sentinelha.it.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.bench.Await;
+import io.sentinelha.bench.Group;
+import io.sentinelha.bench.RespClient;
+import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.RespValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What supervisors say was lost is what real servers have lost. */
+final class LossAccountTest {
+
+  private static final int DOWN_AFTER_MILLIS = 1_500;
+
+  /** No restart takes as long. */
+  private static final int LONG_DOWN_AFTER_MILLIS = 60_000;
+
+  private static final int PATIENCE_MILLIS = 120_000;
+  private static final int WRITES = 1_000;
+  private static final String VALUE = "v".repeat(100);
+
+  /** Of one write in the stream to replicas: a count and three texts, each with its length. */
+  private static final long WRITE_BYTES = 4 + 9 + 11 + 108;
+
+  @TempDir private Path folder;
+
+  private static void write(Group group, int port) throws IOException {
+    try (RespClient client = group.serverAt(port)) {
+      for (int i = 0; i < WRITES; i++) {
+        assertThat(client.call("SET", String.format("k%04d", i), VALUE).toString()).contains("OK");
+      }
+    }
+  }
+
+  private static Map<String, String> newest(Group group, ServerProcess supervisor)
+      throws IOException {
+    try (RespClient client = group.supervisorAt(supervisor.port)) {
+      List<RespValue> all =
+          RespClient.elements(client.call("SENTINEL", "HISTORY", Group.NAME, "COUNT", "1"));
+      return all.isEmpty() ? Map.of() : RespClient.toMap(all.get(0));
+    }
+  }
+
+  private static void awaitLoss(Group group, String outcome, String certainty) {
+    for (ServerProcess supervisor : group.supervisors()) {
+      Await.until(
+          "a loss that is " + certainty,
+          PATIENCE_MILLIS,
+          () -> {
+            Map<String, String> told = newest(group, supervisor);
+            return outcome.equals(told.get("outcome")) && certainty.equals(told.get("loss"));
+          });
+    }
+  }
+
+  @Test
+  void writesThatNoReplicaGotAreCountedWhenTheOldMasterIsBack() throws Exception {
+    Group.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (Group group = Group.start(setup, folder.resolve("group"))) {
+      ServerProcess old = group.primary();
+      try (RespClient client = group.serverAt(old.port)) {
+        client.call("ACL", "SETUSER", "default", "-psync", "-sync");
+        client.call("CLIENT", "KILL", "TYPE", "replica");
+      }
+      write(group, old.port);
+      old.pause();
+      int promoted = group.awaitSwitch(PATIENCE_MILLIS);
+      try (RespClient client = group.serverAt(promoted)) {
+        assertThat(client.call("DBSIZE")).isEqualTo(new RespValue.Int(0));
+      }
+      awaitLoss(group, "switched", "unknown");
+
+      old.resume();
+      // Others may be too late to ask it: it copies the new master's data at once.
+      Map<String, String> told = awaitExact(group);
+      // The rest are hellos of the supervisors, which are in the stream, too.
+      assertThat(Long.parseLong(told.getOrDefault("lost-bytes-at-least", "")))
+          .isBetween(WRITES * WRITE_BYTES, WRITES * WRITE_BYTES + 20_000);
+      for (ServerProcess supervisor : group.supervisors()) {
+        assertThat(explain(supervisor))
+            .anyMatch(line -> line.matches("  lost    exactly \\d+ bytes of .*"));
+      }
+    }
+  }
+
+  private static Map<String, String> awaitExact(Group group) {
+    Map<String, String> exact = new HashMap<>();
+    Await.until(
+        "a loss that somebody has compared",
+        PATIENCE_MILLIS,
+        () -> {
+          for (ServerProcess supervisor : group.supervisors()) {
+            Map<String, String> told = newest(group, supervisor);
+            if ("exact".equals(told.get("loss"))) {
+              exact.putAll(told);
+              return true;
+            }
+          }
+          return false;
+        });
+    return exact;
+  }
+
+  private List<String> explain(ServerProcess supervisor) throws Exception {
+    return Cli.run(folder, "explain", "--port", Integer.toString(supervisor.port)).out();
+  }
+
+  @Test
+  void aMasterThatComesBackEmptyIsALossWithoutAFailover() throws Exception {
+    Group.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (Group group = Group.start(setup, folder.resolve("group"))) {
+      write(group, group.primary().port);
+      long written = System.nanoTime();
+      for (ServerProcess supervisor : group.supervisors()) {
+        Await.until(
+            "the master has reported since",
+            PATIENCE_MILLIS,
+            () -> infoAge(group, supervisor) < (System.nanoTime() - written) / 1_000_000 - 100);
+      }
+      group.primary().kill();
+      group.primary().restart();
+
+      awaitLoss(group, "stayed", "at-least");
+      assertThat(explain(group.supervisors().get(0)))
+          .anyMatch(line -> line.endsWith(" and was not failed over"))
+          .anyMatch(line -> line.matches("  lost    at least \\d+ bytes of .*"))
+          .anyMatch(line -> line.contains(WRITES + " keys before, 0 keys now"));
+    }
+  }
+
+  private static long infoAge(Group group, ServerProcess supervisor) throws IOException {
+    try (RespClient client = group.supervisorAt(supervisor.port)) {
+      Map<String, String> master = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+      return Long.parseLong(master.getOrDefault("info-refresh", "0"));
+    }
+  }
+}
