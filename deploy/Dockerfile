@@ -16,8 +16,9 @@ ARG BASE=debian:12-slim
 
 FROM ${BUILD_BASE} AS runtime
 # What jdeps names, less what only optional parts of libraries touch (java.desktop, java.sql,
-# jdk.jfr).
-ARG MODULES=java.base,java.logging,java.management,java.naming,java.xml,jdk.management,jdk.unsupported
+# jdk.jfr); and jdk.naming.dns, which looks supervisors up in DNS and is found at run time.
+ARG MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.xml,\
+jdk.management,jdk.naming.dns,jdk.unsupported
 # Not to /opt/java, which official images of Java have already.
 RUN jlink --add-modules "$MODULES" --strip-java-debug-attributes --no-header-files --no-man-pages \
       --output /opt/runtime \

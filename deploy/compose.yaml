@@ -6,8 +6,12 @@
 #   docker compose -f deploy/compose.yaml exec sentinel-1 \
 #     /opt/java/bin/java -jar /opt/sentinel/sentinel.jar masters
 #
-# Addresses are fixed, so that a container which is started again is found where it was.
-# Images: SENTINEL_IMAGE, REDIS_IMAGE; bases of the supervisor's: BUILD_BASE, BASE.
+# "cluster status" in place of "masters" shows the supervisors.
+#
+# Everybody is found by name: a container may come back with another address, or be made anew without
+# its volume. The name of a supervisor must have a dot, so each has an alias with one.
+# Images: SENTINEL_IMAGE, REDIS_IMAGE; bases of the supervisor's: BUILD_BASE, BASE. CLUSTER_SECRET is
+# the word by which the supervisors know each other.
 x-redis: &redis
   image: ${REDIS_IMAGE:-redis:7}
   restart: unless-stopped
@@ -25,32 +29,29 @@ x-sentinel: &sentinel
   restart: unless-stopped
   depends_on: [redis-1, redis-2, redis-3]
 
+x-secret: &secret
+  SENTINEL_CLUSTER_SECRET: ${CLUSTER_SECRET:-only-to-try-a-failover}
+
 services:
   redis-1:
     <<: *redis
-    command: [redis-server, --protected-mode, "no"]
-    networks: { group: { ipv4_address: 172.30.57.11 } }
+    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-1]
   redis-2:
     <<: *redis
-    command: [redis-server, --protected-mode, "no", --replicaof, 172.30.57.11, "6379"]
-    networks: { group: { ipv4_address: 172.30.57.12 } }
+    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-2, --replicaof, redis-1, "6379"]
   redis-3:
     <<: *redis
-    command: [redis-server, --protected-mode, "no", --replicaof, 172.30.57.11, "6379"]
-    networks: { group: { ipv4_address: 172.30.57.13 } }
+    command: [redis-server, --protected-mode, "no", --replica-announce-ip, redis-3, --replicaof, redis-1, "6379"]
 
   sentinel-1:
     <<: *sentinel
-    networks: { group: { ipv4_address: 172.30.57.21 } }
+    environment: { <<: *secret, SENTINEL_NODE_NAME: sup@sentinel-1.group }
+    networks: { default: { aliases: [sentinel-1.group] } }
   sentinel-2:
     <<: *sentinel
-    networks: { group: { ipv4_address: 172.30.57.22 } }
+    environment: { <<: *secret, SENTINEL_NODE_NAME: sup@sentinel-2.group }
+    networks: { default: { aliases: [sentinel-2.group] } }
   sentinel-3:
     <<: *sentinel
-    networks: { group: { ipv4_address: 172.30.57.23 } }
-
-networks:
-  group:
-    ipam:
-      config:
-        - subnet: 172.30.57.0/24
+    environment: { <<: *secret, SENTINEL_NODE_NAME: sup@sentinel-3.group }
+    networks: { default: { aliases: [sentinel-3.group] } }
