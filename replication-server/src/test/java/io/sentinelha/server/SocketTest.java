@@ -15,6 +15,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With real sockets. */
 final class SocketTest {
@@ -57,6 +59,37 @@ final class SocketTest {
             .isEqualTo("+OK\r\n+OK\r\n");
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"BLPOP jobs 0", "WAIT 1 0", "XREAD BLOCK 0 STREAMS s $"})
+  void blockedClientThatHangsUpIsGoneThoughItHadSentMore(String blocking) throws Exception {
+    start();
+    RawClient witness = client();
+    hangUpWhileWaiting(witness, blocking + "\r\nSET late 1\r\n");
+
+    assertThat(witness.call("RPUSH", "jobs", "one")).isEqualTo(":1\r\n");
+    assertThat(witness.call("LLEN", "jobs")).isEqualTo(":1\r\n");
+    assertThat(witness.call("EXISTS", "late")).isEqualTo(":0\r\n");
+  }
+
+  @Test
+  void writeOfAClientThatGaveUpDuringAPauseIsNotRun() throws Exception {
+    start();
+    RawClient witness = client();
+    witness.call("CLIENT", "PAUSE", "600000", "WRITE");
+    hangUpWhileWaiting(witness, "SET late 1\r\n");
+
+    witness.call("CLIENT", "UNPAUSE");
+    assertThat(witness.call("EXISTS", "late")).isEqualTo(":0\r\n");
+  }
+
+  private void hangUpWhileWaiting(RawClient witness, String requests) throws Exception {
+    try (RawClient leaving = new RawClient(port)) {
+      assertThat(leaving.call("PING")).isEqualTo("+PONG\r\n");
+      leaving.sendRaw(requests);
+    }
+    await().until(() -> witness.call("INFO", "clients").contains("connected_clients:1\r\n"));
   }
 
   @Test

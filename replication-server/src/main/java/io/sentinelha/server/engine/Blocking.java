@@ -94,6 +94,9 @@ public final class Blocking {
   }
 
   private void serve(Client client, Ready what) {
+    if (client.isClosing()) {
+      return; // What is popped for a client that has hung up is lost.
+    }
     Wait wait = DataSession.of(client).wait;
     if (wait == null || wait.db() != what.db() || !wait.keys().contains(what.key())) {
       return;

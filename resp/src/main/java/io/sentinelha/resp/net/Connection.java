@@ -214,9 +214,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     if (from == null || from.isClosing()) {
       return;
     }
-    boolean waits = from.isBlocked() && server.server().answersHalfClosed();
+    boolean waits = from.isBlocked() || from.isPaused();
     boolean hasMore = leftover.length() > 0 && (from.isHeldUp() || congested || yielded);
-    if (!waits && !hasMore) {
+    // Requests behind one that waits do not keep it here: that wait may never end.
+    boolean stays = waits ? server.server().answersHalfClosed() : hasMore;
+    if (!stays) {
       from.closeAfterReply();
     }
   }
