@@ -47,7 +47,7 @@ final class LastPrimary {
   }
 
   private static Optional<Restraint> restraint(Context ctx, WatchedPrimary primary) {
-    Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    Circumstances circumstances = Situation.of(ctx, primary);
     OptionalLong firstBack =
         primary.replicas().stream()
             .filter(replica -> ReplicaSelection.isFit(replica, circumstances))

@@ -79,7 +79,7 @@ public final class Switchover {
     if (primary.isDown() || !primary.node().link.canSend(1)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
-    Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    Circumstances circumstances = Situation.of(ctx, primary);
     if (to.isEmpty()) {
       return ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances).isPresent()
           ? Optional.empty()
@@ -96,7 +96,7 @@ public final class Switchover {
 
   /** The replica that is to be promoted; the best one unless one was asked for. */
   static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
-    Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    Circumstances circumstances = Situation.of(ctx, primary);
     Optional<Endpoint> to = primary.switchover.flatMap(SwitchoverOrder::to);
     return to.isEmpty()
         ? ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances)

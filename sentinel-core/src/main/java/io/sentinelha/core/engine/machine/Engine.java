@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.failover.Lossless;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Verdicts;
 import io.sentinelha.core.engine.failover.Voting;
 import io.sentinelha.core.engine.model.DataNode;
@@ -145,7 +146,7 @@ public final class Engine {
   public List<Account.Verdict> judgeReplicas(String primaryName) {
     return directory
         .primary(primaryName)
-        .map(p -> Verdicts.of(List.copyOf(p.replicas()), Promotion.circumstances(ctx, p)))
+        .map(p -> Verdicts.of(List.copyOf(p.replicas()), Situation.of(ctx, p)))
         .orElse(List.of());
   }
 

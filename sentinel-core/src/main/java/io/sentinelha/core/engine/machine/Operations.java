@@ -17,8 +17,8 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
-import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
@@ -159,8 +159,7 @@ final class Operations {
     }
     WatchedPrimary primary = found.get();
     Optional<DataNode> best =
-        ReplicaSelection.select(
-            List.copyOf(primary.replicas()), Promotion.circumstances(ctx, primary));
+        ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary));
     if (best.isEmpty()) {
       ctx.answer(requestId, new Reply.Refused("NOGOODSLAVE No suitable replica to promote"));
       return;

@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.Restraints;
+import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.DataNode.Reconfiguration;
 import io.sentinelha.core.engine.model.Directory;
@@ -52,7 +52,7 @@ final class ViewBuilder {
   }
 
   private PrimaryView of(WatchedPrimary primary) {
-    ReplicaSelection.Circumstances circumstances = Promotion.circumstances(ctx, primary);
+    ReplicaSelection.Circumstances circumstances = Situation.of(ctx, primary);
     int promotable =
         (int)
             primary.replicas().stream()

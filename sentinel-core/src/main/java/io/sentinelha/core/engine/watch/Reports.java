@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.Affirmation;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.Repointing;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -145,7 +146,7 @@ public final class Reports {
     }
     Fence.lower(ctx, primary, node);
     if (primary.failover() instanceof Reconfiguring r) {
-      Promotion.replicaReported(ctx, primary, r, node);
+      Repointing.replicaReported(ctx, primary, r, node);
     } else {
       repoint(ctx, primary, node);
     }
@@ -165,7 +166,7 @@ public final class Reports {
             && (stable || cameBackOutdated(primary, node))
             && isMyTurn(ctx, primary, node);
     if (mayMend && node.link.canSend(1)) {
-      Promotion.point(ctx, primary, node, primary.node().address);
+      Repointing.point(ctx, primary, node, primary.node().address);
       node.mending.told(ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+convert-to-slave", primary, node));
     }
@@ -204,7 +205,7 @@ public final class Reports {
     long wait = primary.isAbandoned() ? Math.min(usualWait, TURN_MILLIS) : usualWait;
     boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.followsSince > wait;
     if (isOld && mayMend(ctx, primary, node)) {
-      Promotion.point(ctx, primary, node, primary.node().address);
+      Repointing.point(ctx, primary, node, primary.node().address);
       node.mending.told(ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+fix-slave-config", primary, node));
     }

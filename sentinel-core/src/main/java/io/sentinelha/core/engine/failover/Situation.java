@@ -1,0 +1,87 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What is known of a primary when one of its replicas is to be chosen. */
+public final class Situation {
+
+  private Situation() {}
+
+  /** What the choice of a replica depends on at this moment. */
+  public static Circumstances of(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    Circumstances plain =
+        new Circumstances(
+            ctx.now,
+            primary.isDown(),
+            primary.isDown() ? downMillis(ctx.now, node) : 0,
+            primary.settings.downAfterMillis(),
+            ctx.tuning.of(Period.PING_PERIOD),
+            ctx.tuning.of(Period.INFO_PERIOD),
+            lineage(ctx, primary),
+            node.keys.orElse(0) > 0,
+            node.link.isRefused(),
+            Long.MAX_VALUE,
+            continued(ctx, primary),
+            primary.settings.offsetFirst() || primary.settings.isLossless());
+    boolean someCatchUp = primary.replicas().stream().anyMatch(r -> !r.recovery.isOver());
+    return someCatchUp
+        ? plain.with(ReplicaSelection.select(List.copyOf(primary.replicas()), plain))
+        : plain;
+  }
+
+  /**
+   * The primary's history. It may have begun a new one since it last reported here, of which a
+   * replica that went on to follow it tells.
+   */
+  private static Optional<History> lineage(Context ctx, WatchedPrimary primary) {
+    Optional<History> reported = primary.node().history;
+    if (ctx.release.isFirst() || reported.isEmpty()) {
+      return reported;
+    }
+    Optional<History> lost = primary.node().comeback.lost(primary);
+    if (lost.isPresent()) {
+      return lost; // Who has copied what the primary came back with has lost it, too.
+    }
+    String before = reported.get().id();
+    return primary.replicas().stream()
+        .filter(r -> !r.isDown() && ReplicaSelection.isLinkedLately(r))
+        .flatMap(r -> r.history.stream())
+        .filter(h -> h.previousId().equals(before))
+        .max(Comparator.comparingLong(History::offset))
+        .or(() -> reported);
+  }
+
+  /** The histories that those replicas go on from which can be asked. */
+  private static Set<String> continued(Context ctx, WatchedPrimary primary) {
+    if (ctx.release.isFirst()) {
+      return Set.of();
+    }
+    Set<String> all = new HashSet<>();
+    for (DataNode replica : primary.replicas()) {
+      replica
+          .history
+          .filter(h -> !replica.isDown() && h.forkedAt() >= 0)
+          .ifPresent(h -> all.add(h.previousId()));
+    }
+    return all;
+  }
+
+  /**
+   * For how long the primary has been gone. A tilt may have noticed it much later than the replicas
+   * lost it, and they must not be found too old for that.
+   */
+  private static long downMillis(long now, DataNode node) {
+    return now - Math.min(node.downSince, node.link.view().lastValidReply());
+  }
+}
