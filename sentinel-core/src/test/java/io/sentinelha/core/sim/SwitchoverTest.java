@@ -24,6 +24,11 @@ final class SwitchoverTest {
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(10_000);
   private static final long TIMEOUT_MILLIS = 2_000;
+  private static final long FAULT_MILLIS = 5_000;
+
+  /** Too short to be noticed as a jump of the clock. */
+  private static final long STALL_MILLIS = 1_500;
+
   private static final int WRITERS = 3;
   private static final int WRITE_EVERY_MILLIS = 5;
 
@@ -144,13 +149,39 @@ final class SwitchoverTest {
     PRIMARY_DIES,
     PRIMARY_IS_CUT_FROM_TARGET,
     LEADER_IS_CUT_FROM_TARGET,
-    LEADER_IS_CUT_FROM_PRIMARY;
+    LEADER_IS_CUT_FROM_PRIMARY,
+    PRIMARY_HANGS,
+    TARGET_HANGS,
+    LEADER_HANGS,
+    LEADER_STALLS,
+    LEADER_RESTARTS,
+    LEADER_IS_CUT_FROM_PEERS;
+
+    private static void hang(World world, Host host) {
+      host.pause();
+      world.scheduler.in(FAULT_MILLIS, host::resume);
+    }
 
     void strike(World world) {
       DataServer target = world.data(2);
       Supervisor leader = world.supervisor(1);
       switch (this) {
         case TARGET_DIES -> target.kill();
+        case PRIMARY_HANGS -> hang(world, world.data(1));
+        case TARGET_HANGS -> hang(world, target);
+        case LEADER_STALLS -> {
+          leader.pause();
+          world.scheduler.in(STALL_MILLIS, leader::resume);
+        }
+        case LEADER_HANGS -> hang(world, leader);
+        case LEADER_RESTARTS -> {
+          leader.kill();
+          world.scheduler.in(FAULT_MILLIS, leader::restart);
+        }
+        case LEADER_IS_CUT_FROM_PEERS -> {
+          world.network.cut(leader, world.supervisor(2));
+          world.network.cut(leader, world.supervisor(3));
+        }
         case LEADER_DIES -> leader.kill();
         case PRIMARY_DIES -> world.data(1).kill();
         case PRIMARY_IS_CUT_FROM_TARGET -> world.network.cut(world.data(1), target);
@@ -160,30 +191,35 @@ final class SwitchoverTest {
     }
   }
 
-  /** Every few milliseconds of a switchover have their fault. */
+  /** Each millisecond until the old primary follows has its fault, and each fifth behind that. */
   @ParameterizedTest
   @EnumSource(Fault.class)
   void whateverFailsWhenever(Fault fault) {
-    for (int moment = 0; moment < 200; moment += 4) {
+    for (int moment = 0; moment < 120; moment += moment < 40 ? 1 : 5) {
       acknowledged.clear();
       replies.clear();
-      World world = busy(moment + 1);
+      longestPause = 0;
+      World world = busy(2L * moment + 1);
       order(world, Optional.of(world.data(2).address));
       world.run(moment);
+      boolean wasPromoted = events(world).contains("+selected-slave");
       fault.strike(world);
-      world.run(5_000);
+      world.run(FAULT_MILLIS);
       world.network.heal();
-      world.run(10_000);
+      world.run(15_000);
 
       String when = fault + " after " + moment + " ms";
       assertThat(primaries(world)).as(when).hasSize(1);
-      int before = acknowledged.size();
-      world.run(1_000);
-      assertThat(acknowledged.size()).as(when).isGreaterThan(before + 50);
-      if (fault != Fault.LEADER_DIES) {
+      assertThat(world.scheduler.now() - lastWrite).as(when).isLessThan(100);
+      // A target that fails behind its promotion is a failed primary: that takes a failover.
+      if (!wasPromoted || (fault != Fault.TARGET_DIES && fault != Fault.TARGET_HANGS)) {
+        assertThat(longestPause).as(when).isLessThanOrEqualTo(TIMEOUT_MILLIS);
+      }
+      if (fault != Fault.LEADER_DIES && fault != Fault.LEADER_RESTARTS) {
         assertThat(replies).as(when).hasSize(1);
       }
-      if (fault != Fault.PRIMARY_DIES) {
+      // Until writes pause, a primary that dies takes along what no replica has yet.
+      if (fault != Fault.PRIMARY_DIES || wasPromoted) {
         BitSet kept = new BitSet();
         primaries(world).get(0).data().mark(kept);
         assertThat(acknowledged.stream().filter(write -> !kept.get(write))).as(when).isEmpty();

@@ -89,7 +89,7 @@ public final class Affirmation {
     }
   }
 
-  private static void stand(Context ctx, WatchedPrimary primary) {
+  static void stand(Context ctx, WatchedPrimary primary) {
     primary.switchover =
         Optional.of(
             new SwitchoverOrder(

@@ -33,7 +33,7 @@ public final class PlannedFailover {
 
   private PlannedFailover() {}
 
-  private static long pauseMillis(WatchedPrimary primary) {
+  static long pauseMillis(WatchedPrimary primary) {
     long patience = primary.settings.downAfterMillis();
     return Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, patience));
   }
@@ -151,7 +151,9 @@ public final class PlannedFailover {
         waiting.from() == primary.node()
             && waiting.from().link.isOpen()
             && (primary.activeFailover().isEmpty() || primary.failover() instanceof Selecting);
-    boolean isComplete = waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
+    boolean isPaused = ctx.now < waiting.since() + pauseMillis(primary);
+    boolean isComplete =
+        isPaused && waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
     if (undisturbed && (isComplete || (late && !waiting.must()))) {
       // The pause begins anew: it must last until the former primary follows.
       primary.handover = new Promoting(waiting.from(), ctx.now);
@@ -184,10 +186,23 @@ public final class PlannedFailover {
     boolean follows = primary.failover() instanceof Reconfiguring r && r.fenced();
     if (follows || primary.activeFailover().isEmpty()) {
       end(ctx, primary, promoting.from());
+    } else if (hasLapsed(ctx, primary)) {
+      Promotion.takeBack(ctx, primary);
     } else if (agenda.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
       primary.handover = new Promoting(promoting.from(), ctx.now);
       pause(ctx, primary, promoting.from(), pauseMillis(primary));
     }
+  }
+
+  /**
+   * Whether the pause of a switchover ended while this supervisor did not run, and the promotion
+   * can still be taken back. The primary may have taken writes that the replica lacks.
+   */
+  static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
+    return primary.switchover.isPresent()
+        && !(primary.failover() instanceof Reconfiguring)
+        && primary.handover instanceof Promoting promoting
+        && ctx.now >= promoting.pausedAt() + pauseMillis(primary);
   }
 
   /** Writes go on, whatever they were waiting for. */

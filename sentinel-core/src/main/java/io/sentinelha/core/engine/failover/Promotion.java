@@ -278,8 +278,22 @@ public final class Promotion {
     Switchover.failed(ctx, primary, why);
   }
 
+  /** Gives a switchover up whose pause has ended. */
+  static void takeBack(Context ctx, WatchedPrimary primary) {
+    if (primary.failover() instanceof AwaitingPromotion a
+        && a.chosen().link.canSend(1)
+        && !primary.settings.isLossless()) {
+      Repointing.point(ctx, primary, a.chosen(), primary.node().address);
+    }
+    abort(ctx, primary, "-failover-abort-master-timeout", "the pause of writes ended too early");
+  }
+
   /** The chosen replica says that it is a primary. From here on the primary has moved. */
   public static void confirmed(Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting) {
+    if (PlannedFailover.hasLapsed(ctx, primary)) {
+      takeBack(ctx, primary);
+      return;
+    }
     DataNode promoted = awaiting.chosen();
     primary.configEpoch = awaiting.epoch();
     long version = primary.touchDurable();

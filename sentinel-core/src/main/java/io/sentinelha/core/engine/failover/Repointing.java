@@ -45,6 +45,7 @@ public final class Repointing {
     }
     if (!stage.fenced()) {
       if (isWorthTellingFirst(ctx, primary, stage, agenda)
+          || (!timeIsUp && Standby.mayHaveUndone(ctx, primary, stage))
           || !Affirmation.isConfirmed(ctx, primary)) {
         return;
       }

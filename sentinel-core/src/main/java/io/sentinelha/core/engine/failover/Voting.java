@@ -95,6 +95,9 @@ public final class Voting {
       if (!candidate.equals(ctx.myId)) {
         Election.supersededBy(ctx, primary, candidate, asked);
       }
+      if (isOurs && !primary.isDown() && !ctx.release.isFirst()) {
+        Standby.begin(primary, candidate, asked);
+      }
       primary.observer.voted(candidate, asked);
     }
     if (!words.isEmpty()) {

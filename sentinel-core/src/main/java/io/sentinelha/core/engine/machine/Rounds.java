@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.Questions;
+import io.sentinelha.core.engine.failover.Standby;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Peer;
@@ -51,6 +52,7 @@ final class Rounds {
       Promotion.run(ctx, primary, agenda);
       Switchover.run(ctx, primary, agenda);
       Affirmation.run(ctx, primary, agenda);
+      Standby.run(ctx, primary, agenda);
       GuardKeeper.run(ctx, primary, agenda);
       Questions.run(ctx, primary, agenda);
     }

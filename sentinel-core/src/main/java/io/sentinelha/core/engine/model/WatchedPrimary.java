@@ -63,6 +63,9 @@ public final class WatchedPrimary extends Sleeper {
   /** An order for one that a majority must agree to, until its end. */
   public Optional<SwitchoverOrder> switchover = Optional.empty();
 
+  /** A vote for another supervisor's switchover, until its end is seen. */
+  public Optional<SwitchoverVote> standby = Optional.empty();
+
   /** The last order of an operator about failovers that begin by themselves. */
   public FailoverPause pause = FailoverPause.NONE;
 
@@ -154,6 +157,7 @@ public final class WatchedPrimary extends Sleeper {
       pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
       movedAt = archive.number(movedAt);
       isHeldBack = archive.flag(isHeldBack);
+      standby = archive.optional(SwitchoverVote.class, standby);
     }
     ctx.timers.pass(archive, this);
   }

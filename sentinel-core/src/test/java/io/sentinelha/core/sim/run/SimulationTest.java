@@ -64,7 +64,7 @@ final class SimulationTest {
     "1, f088f60f022e99db",
     "2, 8edf6be46005a472",
     "3, a24df15c4dbda3d7",
-    "4, aad5dd9e31ffdef0",
+    "4, 88fede7e5d44fa91",
     "5, 14ed3efc130e215e",
     "6, 6d044b71f2ccbb7c"
   })
