@@ -117,7 +117,7 @@ public final class Standby {
 
   private static void finish(Context ctx, WatchedPrimary primary, SwitchoverVote vote) {
     Optional<DataNode> found = primary.replica(vote.from());
-    if (found.isEmpty() || hasFollowed(primary, found.get())) {
+    if (found.isEmpty() || found.get().isDown() || hasFollowed(primary, found.get())) {
       primary.standby = Optional.empty();
       return;
     }
