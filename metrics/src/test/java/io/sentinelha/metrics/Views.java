@@ -70,7 +70,8 @@ final class Views {
                 lost,
                 lost.isPresent(),
                 6_000,
-                8_500)));
+                8_500)),
+        List.of());
   }
 
   private static NodeView node(int port, Role role, long downSince) {

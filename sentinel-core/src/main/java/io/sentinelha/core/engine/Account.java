@@ -137,7 +137,16 @@ public record Account(
     HELD_BACK,
     /** The primary's process is another one. */
     @Since(2)
-    RESTARTED
+    RESTARTED,
+    /** An operator changed a setting while the primary was down. */
+    @Since(2)
+    SETTING_CHANGED,
+    /** A replica says that it is a primary, and not by this supervisor's order. */
+    @Since(2)
+    CLAIMS_ROLE,
+    /** The state could not be saved, so this supervisor's vote was not given. */
+    @Since(2)
+    NOT_SAVED
   }
 
   /**

@@ -48,7 +48,8 @@ public sealed interface Event
         Event.PrimaryLeaves,
         Event.PauseFailovers,
         Event.FailoversPaused,
-        Event.FenceAnswered {
+        Event.FenceAnswered,
+        Event.Refresh {
 
   /** Begin: the state was loaded and the listener is open. */
   record Started() implements Event {}
@@ -300,4 +301,8 @@ public sealed interface Event
   /** Die at the marked points of the next failover; for tests of a group's resilience. */
   record SimulateFailure(long requestId, boolean afterElection, boolean afterPromotion)
       implements Event {}
+
+  /** Somebody is about to look at a primary: nodes with an older report are asked for a new one. */
+  @Since(2)
+  record Refresh(String name, long oldestMillis) implements Event {}
 }

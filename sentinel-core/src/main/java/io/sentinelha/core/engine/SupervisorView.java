@@ -72,6 +72,7 @@ public record SupervisorView(
    * @param promotable how many replicas could be promoted now
    * @param restraint why no failover begins by itself, if none may
    * @param lastLoss what the last failover cost, or a restart without one
+   * @param outage what was seen since it was found down; empty while it is not
    */
   public record PrimaryView(
       String name,
@@ -87,7 +88,8 @@ public record SupervisorView(
       List<NodeView> replicas,
       List<PeerView> peers,
       Optional<Restraint> restraint,
-      Optional<Account.Loss> lastLoss) {
+      Optional<Account.Loss> lastLoss,
+      List<Account.Moment> outage) {
 
     /** Whether this supervisor is failing it over. */
     public boolean isFailingOver() {

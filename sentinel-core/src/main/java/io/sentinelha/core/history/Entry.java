@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,13 +105,10 @@ record Entry(
   }
 
   private static Map<String, String> summary(JsonNode json) {
-    List<JsonNode> timeline = new ArrayList<>();
-    json.path("timeline").forEach(timeline::add);
-    String began = timeline.isEmpty() ? "" : timeline.get(0).path("at").asText();
     Map<String, String> fields = new LinkedHashMap<>();
     fields.put("id", json.path("id").asText());
     fields.put("epoch", json.path("epoch").asText());
-    fields.put("began", began);
+    fields.put("began", began(json.path("timeline")));
     fields.put("cause", json.path("cause").asText());
     fields.put("outcome", json.path("outcome").asText());
     fields.put("reason", json.path("reason").asText());
@@ -132,5 +128,18 @@ record Entry(
   /** A value that may be unknown; unknown is an empty text. */
   private static String text(JsonNode value) {
     return value.isNull() || value.isMissingNode() ? "" : value.asText();
+  }
+
+  /** The first attempt begins with its crisis; one that follows a failed one, with its election. */
+  private static String began(JsonNode timeline) {
+    boolean followsAnother = false;
+    for (JsonNode moment : timeline) {
+      String what = moment.path("what").asText();
+      if (followsAnother && (what.equals("candidate") || what.equals("voted"))) {
+        return moment.path("at").asText();
+      }
+      followsAnother |= what.equals("aborted");
+    }
+    return timeline.path(0).path("at").asText();
   }
 }

@@ -90,7 +90,7 @@ public final class WhatIf {
         tiltMillis(view, now),
         end.awaitedMillis(),
         peers,
-        inOrderOf(primary, end.verdicts()));
+        inOrderOf(primary, end.verdicts(), now));
   }
 
   private static Outcome outcome(
@@ -149,16 +149,35 @@ public final class WhatIf {
   }
 
   /** The copy may have come to know its replicas in another order. */
-  private static List<Candidate> inOrderOf(PrimaryView primary, Map<Endpoint, Verdict> verdicts) {
+  private static List<Candidate> inOrderOf(
+      PrimaryView primary, Map<Endpoint, Verdict> verdicts, long now) {
     return primary.replicas().stream()
         .filter(replica -> verdicts.containsKey(replica.address()))
-        .map(replica -> candidate(replica, verdicts.get(replica.address())))
+        .map(replica -> candidate(replica, verdicts.get(replica.address()), now))
         .toList();
   }
 
-  private static Candidate candidate(NodeView replica, @Nullable Verdict verdict) {
+  private static Candidate candidate(NodeView replica, @Nullable Verdict verdict, long now) {
     Verdict found = Objects.requireNonNull(verdict);
     return new Candidate(
-        replica.address(), found.judgement(), found.reason(), replica.priority(), replica.offset());
+        replica.address(),
+        found.judgement(),
+        withTrueAges(found.reason(), replica, now),
+        replica.priority(),
+        replica.offset());
+  }
+
+  /** The copy counts ages by its own clock, which began with the imagined death. */
+  private static String withTrueAges(String reason, NodeView replica, long now) {
+    String down =
+        replica.isDown()
+            ? "down, for " + (now - replica.downSince()) + " ms"
+            : "down by then: silent for " + (now - replica.link().lastValidReply()) + " ms";
+    return reason
+        .replaceFirst("report \\d+ ms old", "report " + (now - replica.infoAt()) + " ms old")
+        .replaceFirst("too old: \\d+ ms", "too old: " + (now - replica.infoAt()) + " ms")
+        .replaceFirst(
+            "answer \\d+ ms ago", "answer " + (now - replica.link().lastValidReply()) + " ms ago")
+        .replaceFirst("down, for \\d+ ms", down);
   }
 }

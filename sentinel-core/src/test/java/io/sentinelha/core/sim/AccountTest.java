@@ -279,4 +279,45 @@ final class AccountTest {
 
     assertThat(world.supervisors()).allMatch(s -> s.accounts.isEmpty());
   }
+
+  @Test
+  void anOutageThatGoesOnHasItsTimelineWithWhatOperatorsChanged() {
+    World world = acquainted(1);
+    Supervisor alone = world.supervisor(1);
+    world.supervisor(2).kill();
+    world.supervisor(3).kill();
+    world.data(1).kill();
+    world.run(4_000);
+    alone.ask(id -> new Event.Set(id, PRIMARY, List.of("quorum", "3")), reply -> {});
+
+    assertThat(alone.primary(PRIMARY).outage())
+        .extracting(Account.Moment::what)
+        .containsExactly(What.DOWN, What.SETTING_CHANGED);
+  }
+
+  @Test
+  void outageOfAPrimaryThatWasMadeAReplicaCountsFromWhenItLastLed() {
+    World world = acquainted(1);
+    long demoted = world.scheduler.now();
+    world.data(1).follow(Optional.of(world.data(2).address));
+    world.until(
+        "somebody is promoted",
+        () -> world.data(2).isPrimary() || world.data(3).isPrimary(),
+        30_000);
+    long withoutPrimary = world.scheduler.now() - demoted;
+    awaitMove(world);
+
+    assertThat(leaders(world).outage().orElseThrow()).isGreaterThanOrEqualTo(withoutPrimary);
+  }
+
+  @Test
+  void aVoteThatCouldNotBeSavedIsToldWithTheReason() {
+    World world = acquainted(1);
+    world.supervisor(3).failDisk(true);
+    world.data(1).kill();
+    awaitMove(world);
+
+    assertThat(world.supervisor(3).accounts.stream().flatMap(a -> a.timeline().stream()))
+        .anyMatch(m -> m.what() == What.NOT_SAVED && m.details().equals("disk full"));
+  }
 }

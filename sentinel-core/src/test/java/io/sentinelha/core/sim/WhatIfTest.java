@@ -312,4 +312,21 @@ final class WhatIfTest {
 
     assertThat(forecast(world, world.supervisor(1)).isFailover()).isTrue();
   }
+
+  @Test
+  void agesAreThoseOfTheRealNodes() {
+    World world = acquainted(1, 3, 2, 2);
+    world.data(3).kill();
+    world.run(5_000);
+    Supervisor asked = world.supervisor(1);
+
+    for (var replica : asked.primary(PRIMARY).replicas()) {
+      long now = world.scheduler.now();
+      assertThat(reasons(forecast(world, asked)).get(replica.address()))
+          .endsWith(
+              replica.isDown()
+                  ? "for " + (now - replica.downSince()) + " ms"
+                  : "report " + (now - replica.infoAt()) + " ms old");
+    }
+  }
 }

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Account.What;
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
@@ -45,6 +46,9 @@ public final class Chronicle implements FailoverObserver {
   private final WatchedPrimary primary;
 
   private final Crisis crisis = new Crisis();
+
+  /** When the primary last reported that it is one. */
+  private long lastAsPrimary = Times.NEVER;
 
   // The attempt.
   private Epoch epoch = Epoch.ZERO;
@@ -85,7 +89,10 @@ public final class Chronicle implements FailoverObserver {
     DataNode node = primary.node();
     // Before the first report a link counts silence from its own beginning.
     boolean wasHeard = node.infoAt != Times.NEVER;
-    crisis.begin(why, wasHeard ? node.link.view().lastValidReply() : Times.NEVER);
+    long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
+    // One that was made a replica answers all the time, but serves no writer.
+    boolean isDemoted = why == Cause.ACTS_AS_REPLICA && !ctx.release.isFirst();
+    crisis.begin(why, isDemoted ? lastAsPrimary : lastHeard);
     crisis(What.DOWN, ctx.myId, Findings.of(why, primary, ctx.now));
   }
 
@@ -123,6 +130,24 @@ public final class Chronicle implements FailoverObserver {
   @Override
   public void heldBack(String why) {
     crisis(What.HELD_BACK, "", why);
+  }
+
+  @Override
+  public void meanwhile(What what, String subject, String details) {
+    if (!ctx.release.isFirst()
+        && (open || !crisis.isQuiet())
+        && !crisis.has(what, subject, details)) {
+      crisis(what, subject, details);
+      primary.viewChanged();
+      if (open) {
+        handOut();
+      }
+    }
+  }
+
+  @Override
+  public List<Moment> outage() {
+    return primary.isDown() ? List.copyOf(crisis.moments()) : List.of();
   }
 
   private void crisis(What what, String subject, String details) {
@@ -374,6 +399,14 @@ public final class Chronicle implements FailoverObserver {
     if (ctx.release.isFirst()) {
       return;
     }
+    if (node.reportedRole == Role.PRIMARY && node.address.equals(primary.address())) {
+      lastAsPrimary = ctx.now;
+    } else if (node.reportedRole == Role.PRIMARY
+        && node != primary.node()
+        && primary.isDown()
+        && !node.beingPromoted) {
+      meanwhile(What.CLAIMS_ROLE, node.address.toString(), "");
+    }
     if (lives.reported(primary, node)) {
       lives.previous().ifPresent(relapse::restarted);
     }
@@ -436,6 +469,7 @@ public final class Chronicle implements FailoverObserver {
       lives.pass(archive);
       lossNews.pass(archive);
       relapse.pass(archive);
+      lastAsPrimary = archive.number(lastAsPrimary);
     }
   }
 }

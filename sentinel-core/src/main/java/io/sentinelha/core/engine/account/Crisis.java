@@ -53,6 +53,10 @@ final class Crisis {
     return down != before;
   }
 
+  boolean has(What what, String subject, String details) {
+    return moments.stream().anyMatch(m -> m.equals(new Moment(m.at(), what, subject, details)));
+  }
+
   /** Returns false when there is no room for it. */
   boolean note(long now, What what, String subject, String details) {
     if (moments.size() >= MOST_MOMENTS) {

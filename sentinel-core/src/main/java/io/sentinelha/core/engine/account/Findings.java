@@ -16,6 +16,12 @@ final class Findings {
     DataNode node = primary.node();
     PrimarySettings settings = primary.settings;
     LinkView link = node.link.view();
+    if (cause == Cause.SILENCE && node.link.isLockedOut()) {
+      return "it has answered NOAUTH for "
+          + (now - link.lastValidReply())
+          + " ms: auth-pass is missing or wrong. It runs, and goes on taking writes from"
+          + " clients that are logged in";
+    }
     return switch (cause) {
       case SILENCE ->
           cause.text()

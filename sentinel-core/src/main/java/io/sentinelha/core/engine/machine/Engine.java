@@ -274,6 +274,8 @@ public final class Engine {
       operations.simulateFailure(e);
     } else if (event instanceof Event.LookedUp e) {
       operations.lookedUp(e);
+    } else if (event instanceof Event.Refresh e) {
+      operations.refresh(e);
     } else if (event instanceof Event.Voters e) {
       operations.voters(e.electorate());
     } else {

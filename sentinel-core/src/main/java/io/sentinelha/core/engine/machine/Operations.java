@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Electorate;
@@ -121,6 +122,7 @@ final class Operations {
           primary.nodes().forEach(node -> node.link.closeAll(ctx));
         }
         ctx.announce(Notices.primary(Level.WARNING, "+set", primary, " " + applied.shown()));
+        primary.observer.meanwhile(Account.What.SETTING_CHANGED, "", applied.shown());
         i += applied.consumed();
       }
       ctx.answerWhenSafe(order.requestId());
@@ -128,6 +130,18 @@ final class Operations {
       ctx.answer(order.requestId(), new Reply.Refused(e.text()));
     }
     primary.touch();
+  }
+
+  void refresh(Event.Refresh wish) {
+    directory
+        .primary(wish.name())
+        .ifPresent(
+            primary -> {
+              primary.nodes().stream()
+                  .filter(node -> !node.hasInfoSince(ctx.now, wish.oldestMillis()))
+                  .forEach(DataNode::wantInfo);
+              primary.touch();
+            });
   }
 
   void reset(Event.Reset order) {

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
@@ -29,6 +30,11 @@ final class Saves {
     if (!ctx.durability.isFailing()) {
       ctx.announce(
           new Notice(Notice.Level.WARNING, "-state-save-failed", "reason=\"" + e.reason() + "\""));
+    }
+    for (WatchedPrimary primary : directory.primaries()) {
+      if (!ctx.durability.isSafe(primary.votedVersion)) {
+        primary.observer.meanwhile(Account.What.NOT_SAVED, ctx.myId, e.reason());
+      }
     }
     ctx.emitAll(ctx.durability.onFailed(e.version(), ctx.now));
   }

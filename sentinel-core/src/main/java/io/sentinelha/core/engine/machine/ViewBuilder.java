@@ -72,7 +72,8 @@ final class ViewBuilder {
         primary.replicas().stream().map(replica -> of(primary, replica)).toList(),
         primary.opinions().stream().map(this::of).toList(),
         Restraints.of(ctx, primary),
-        primary.observer.lastLoss());
+        primary.observer.lastLoss(),
+        primary.observer.outage());
   }
 
   /** Clients, too, hear of a promotion only when a crash cannot take it back. */

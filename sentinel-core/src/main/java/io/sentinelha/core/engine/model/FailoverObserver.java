@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Cause;
 import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.Account.Verdict;
@@ -37,6 +38,12 @@ public interface FailoverObserver {
 
   /** A failover would begin now if it might. */
   void heldBack(String why);
+
+  /** Something happened that matters if the primary is down or is being replaced. */
+  void meanwhile(What what, String subject, String details);
+
+  /** What was seen since the primary was found down; empty while it is well. */
+  List<Account.Moment> outage();
 
   // Votes.
 

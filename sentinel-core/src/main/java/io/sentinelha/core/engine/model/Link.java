@@ -424,6 +424,11 @@ public final class Link {
     }
   }
 
+  /** Whether the other end answers, but with a demand to log in. */
+  public boolean isLockedOut() {
+    return lockedOutOn != 0;
+  }
+
   /** What clients may see of a link. One that the other end does not let in connects nobody. */
   public LinkView view() {
     boolean lockedOut = lockedOutOn != 0;
