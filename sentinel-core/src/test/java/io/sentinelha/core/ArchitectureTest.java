@@ -150,6 +150,8 @@ final class ArchitectureTest {
         .definedBy(CORE + "discovery..")
         .layer("membership")
         .definedBy(CORE + "membership..")
+        .layer("status")
+        .definedBy(CORE + "status..")
         .layer("runtime")
         .definedBy(CORE + "runtime..")
         .whereLayer("runtime")
@@ -165,6 +167,8 @@ final class ArchitectureTest {
         .whereLayer("history")
         .mayOnlyBeAccessedByLayers("runtime")
         .whereLayer("whatif")
+        .mayOnlyBeAccessedByLayers("command", "runtime")
+        .whereLayer("status")
         .mayOnlyBeAccessedByLayers("command", "runtime")
         .whereLayer("recorder")
         .mayOnlyBeAccessedByLayers("runtime")
@@ -218,7 +222,11 @@ final class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            CORE + "config..", CORE + "history..", CORE + "discovery..", CORE + "membership..")
+            CORE + "config..",
+            CORE + "history..",
+            CORE + "discovery..",
+            CORE + "membership..",
+            CORE + "status..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.fasterxml..")

@@ -40,7 +40,7 @@ public final class TlsSettings {
           TextSetting.of("tls-ca-cert-dir", ""),
           TextSetting.oneOf("tls-auth-clients", "yes", "no", "yes", "optional"),
           TextSetting.phrase("tls-protocols", "", String::trim));
-  private @Nullable SslContext context;
+  private volatile @Nullable SslContext context;
   private List<Long> state = List.of();
   private long ticks;
 
@@ -106,7 +106,7 @@ public final class TlsSettings {
   }
 
   /** For a new connection. */
-  SslContext context() {
+  public SslContext context() {
     SslContext current = context;
     if (current == null) {
       throw new IllegalStateException("no TLS");

@@ -26,6 +26,8 @@ final class HelpText {
           "    The last failovers of a primary, the newest first.",
           "EXPLAIN <name> [<id>]",
           "    All that this supervisor knows of one failover, as JSON; without id, of the last.",
+          "STATUS [<name>]",
+          "    The state of all groups or of one, what is wrong and what to do, as JSON.",
           "WHATIF <name>",
           "    What would happen if the primary died now: who would agree, which replica would win.",
           "FAILOVER <name> [COORDINATED]",

@@ -1,6 +1,7 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.status.Overview;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
@@ -18,9 +19,9 @@ final class Retrospection {
   private static final String BAD_COUNT = "ERR COUNT must be a number from 1 to 1000";
 
   private final Supplier<SupervisorView> view;
-  private final PastFailovers past;
+  private final Overview past;
 
-  Retrospection(Supplier<SupervisorView> view, PastFailovers past) {
+  Retrospection(Supplier<SupervisorView> view, Overview past) {
     this.view = view;
     this.past = past;
   }
@@ -40,7 +41,7 @@ final class Retrospection {
       return;
     }
     if (isWatched(request, reply)) {
-      List<Map<String, String>> all = past.list(request.text(NAME), (int) count.getAsLong());
+      List<Map<String, String>> all = past.history(request.text(NAME), (int) count.getAsLong());
       reply.array(all.size());
       for (Map<String, String> fields : all) {
         reply.map(fields.size());
@@ -59,7 +60,7 @@ final class Retrospection {
     }
     if (isWatched(request, reply)) {
       Optional<String> id = request.count() == 4 ? Optional.of(request.text(3)) : Optional.empty();
-      past.json(request.text(NAME), id).ifPresentOrElse(reply::bulk, reply::nil);
+      past.account(request.text(NAME), id).ifPresentOrElse(reply::bulk, reply::nil);
     }
   }
 

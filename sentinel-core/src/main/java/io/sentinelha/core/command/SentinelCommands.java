@@ -2,13 +2,13 @@ package io.sentinelha.core.command;
 
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.membership.Membership;
+import io.sentinelha.core.status.Overview;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Registry;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -17,7 +17,7 @@ public final class SentinelCommands {
 
   private final Supplier<SupervisorView> view;
   private final Inspection inspection;
-  private final Forecasts forecasts;
+  private final Outlook outlook;
   private final Management management;
   private final Retrospection retrospection;
   private final GlobalConfig config;
@@ -28,7 +28,6 @@ public final class SentinelCommands {
   /**
    * @param view the last published view
    * @param clock the clock of the view's moments, in milliseconds
-   * @param aside runs what takes longer than others should wait
    * @param membership empty when this supervisor has no list of members
    */
   public SentinelCommands(
@@ -36,16 +35,15 @@ public final class SentinelCommands {
       LongSupplier clock,
       Orders orders,
       Host host,
-      PastFailovers past,
-      Executor aside,
+      Overview overview,
       Supplier<Optional<Membership>> membership) {
     this.cluster = new ClusterCommands(membership);
     this.view = view;
     this.host = host;
     this.inspection = new Inspection(view, clock, host);
-    this.forecasts = new Forecasts(view, clock, aside);
+    this.outlook = new Outlook(overview);
     this.management = new Management(view, orders, host);
-    this.retrospection = new Retrospection(view, past);
+    this.retrospection = new Retrospection(view, overview);
     this.config = new GlobalConfig(view, management, host, membership);
     this.info = new InfoText(view, clock, host);
   }
@@ -63,7 +61,8 @@ public final class SentinelCommands {
         .on("sentinel|slaves", inspection::replicas)
         .on("sentinel|sentinels", inspection::peers)
         .on("sentinel|ckquorum", inspection::checkQuorum)
-        .on("sentinel|whatif", forecasts::whatIf)
+        .on("sentinel|whatif", outlook::whatIf)
+        .on("sentinel|status", outlook::status)
         .on("sentinel|myid", inspection::myId)
         .on("sentinel|pending-scripts", inspection::pendingScripts)
         .on("sentinel|info-cache", inspection::infoCache)

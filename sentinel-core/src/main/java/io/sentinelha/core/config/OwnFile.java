@@ -29,6 +29,11 @@ public final class OwnFile {
     return sources.beside(suffix);
   }
 
+  /** The folder that holds the file. */
+  public Path folder() throws IOException {
+    return path().toAbsolutePath().resolveSibling("");
+  }
+
   /** Where the file is, for a person. */
   public String name() throws IOException {
     return path().toString();

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.PodLabels;
 import io.sentinelha.core.config.ServerSettings.ClientClass;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.OutputLimit;
@@ -138,10 +139,37 @@ final class ServerDirectives {
               1,
               ANY,
               (draft, args) -> draft.onSigterm = shutdownFlags(args)),
-          own("metrics-port", "<port>", "0", "HTTP port for metrics and health; 0 for none")
+          own("metrics-port", "<port>", "0", "HTTP port for metrics, probes and status; 0 for none")
               .to((draft, args) -> draft.metricsPort = args.port(0, "")),
           own("metrics-bind", "<ip>", "127.0.0.1", "address of that port")
-              .to((draft, args) -> draft.metricsBind = args.address(0, "")));
+              .to((draft, args) -> draft.metricsBind = args.address(0, "")),
+          own(
+                  "metrics-token-file",
+                  "<path>",
+                  "",
+                  "file with the token for orders by HTTP; empty for no orders")
+              .to(
+                  (draft, args) ->
+                      draft.metricsTokenFile =
+                          Optional.of(args.line(0, ""))
+                              .filter(name -> !name.isEmpty())
+                              .map(draft.directory::resolve)),
+          own(
+                  "metrics-tls",
+                  "<yes|no>",
+                  "no",
+                  "HTTPS on that port, with the certificates of tls-port")
+              .to((draft, args) -> draft.metricsTls = args.yesNo(0)),
+          new ServerDirective(
+              own(
+                      "kubernetes-label-pods",
+                      "<selector> [<api-host:port> <account-folder>]",
+                      "",
+                      "label the master's pod among these; empty for none")
+                  .info(),
+              1,
+              3,
+              ServerDirectives::podLabels));
 
   static final List<ServerDirective> ALL =
       Stream.of(OWN, TlsDirectives.ALL, ClusterDirectives.ALL).flatMap(List::stream).toList();
@@ -264,5 +292,15 @@ final class ServerDirectives {
         List.of(
             "user", "local0", "local1", "local2", "local3", "local4", "local5", "local6", "local7");
     return Arguments.choices(names, name -> name);
+  }
+
+  private static void podLabels(ServerDraft draft, Arguments args) throws BadValue {
+    String selector = args.line(0, "");
+    String server = args.count() > 1 ? args.line(1, "") : PodLabels.SERVER;
+    Path account = args.count() > 2 ? draft.directory.resolve(args.line(2, "")) : PodLabels.ACCOUNT;
+    draft.podLabels =
+        selector.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new PodLabels(selector, server, account));
   }
 }

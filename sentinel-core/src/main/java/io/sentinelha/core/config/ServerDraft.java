@@ -1,5 +1,6 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.core.cluster.PodLabels;
 import io.sentinelha.core.config.ServerSettings.ClientClass;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.OutputLimit;
@@ -47,6 +48,10 @@ final class ServerDraft {
   Set<ShutdownFlag> onSigint = Set.of();
   Set<ShutdownFlag> onSigterm = Set.of();
 
+  Optional<PodLabels> podLabels = Optional.empty();
+
+  Optional<Path> metricsTokenFile = Optional.empty();
+  boolean metricsTls;
   int metricsPort;
   String metricsBind = "127.0.0.1";
 
@@ -88,11 +93,12 @@ final class ServerDraft {
         new ServerSettings.Logging(logLevel, logFile, syslog, syslogIdent, syslogFacility),
         new ServerSettings.Daemon(
             directory, daemonize, pidFile, supervised, shutdownTimeout, onSigint, onSigterm),
-        new ServerSettings.Metrics(metricsPort, metricsBind),
+        new ServerSettings.Metrics(metricsPort, metricsBind, metricsTokenFile, metricsTls),
         requirePass,
         new ServerSettings.Users(users, aclFile),
         new ServerSettings.Tls(tlsPort, tlsLinks, tls),
-        cluster.settings(directory));
+        cluster.settings(directory),
+        podLabels);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.cluster.PodLabels;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import java.util.Set;
  * @param tls what is encrypted
  * @param cluster the cluster that this supervisor belongs to, with an agreed list of members; empty
  *     when no directive speaks of one: then others are learned of as Redis Sentinel does it
+ * @param podLabels where the master's pod is to be labelled; empty outside Kubernetes
  */
 public record ServerSettings(
     Listen listen,
@@ -30,7 +32,8 @@ public record ServerSettings(
     Optional<String> requirePass,
     Users users,
     Tls tls,
-    Optional<ClusterSettings> cluster) {
+    Optional<ClusterSettings> cluster,
+    Optional<PodLabels> podLabels) {
 
   /** Never shows the password: this text may end up in a log. */
   @Override
@@ -241,6 +244,14 @@ public record ServerSettings(
    *
    * @param port of the HTTP listener, from 0 to 65535; 0 for none
    * @param bind a literal address
+   * @param tokenFile holds what HTTP clients must show to give orders; empty when none may
+   * @param tls whether it is encrypted as the port for clients is
    */
-  public record Metrics(int port, String bind) {}
+  public record Metrics(int port, String bind, Optional<Path> tokenFile, boolean tls) {
+
+    /** Plain, and without orders. */
+    public Metrics(int port, String bind) {
+      this(port, bind, Optional.empty(), false);
+    }
+  }
 }

@@ -91,6 +91,10 @@ final class TlsDirectives {
     TlsFiles files = new TlsFiles(result.server.tls);
     String asking = result.server.tlsPort != 0 ? PORT : LINKS;
     try {
+      if (result.server.metricsTls && result.server.tlsPort == 0) {
+        asking = "metrics-tls";
+        throw new IllegalArgumentException("it uses the certificates of tls-port: set that, too");
+      }
       if (result.server.tlsPort != 0) {
         files.server();
       }

@@ -9,13 +9,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Makes names of the pods behind a Kubernetes service, which the API server knows. */
 final class KubernetesFinder implements Finder {
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final Pattern TOKEN = Pattern.compile("[!-~]+");
 
   private final Discovery.Kubernetes settings;
   private final String endpoints;
@@ -69,7 +67,10 @@ final class KubernetesFinder implements Finder {
     }
 
     JsonClient.Answer answer =
-        client.send(JsonClient.to(endpoints).header("Authorization", "Bearer " + token()).build());
+        client.send(
+            JsonClient.to(endpoints)
+                .header("Authorization", "Bearer " + ServiceAccount.token(settings.account()))
+                .build());
     if (answer.status() != 200) {
       throw new IOException(reason(answer));
     }
@@ -77,16 +78,6 @@ final class KubernetesFinder implements Finder {
       throw new IOException("the answer is no Endpoints object: is this the API server?");
     }
     return answer.json();
-  }
-
-  /** Read again each time: it is replaced every hour or so. */
-  private String token() throws IOException {
-    Path file = settings.account().resolve("token");
-    String token = Trust.text(file, "token").strip();
-    if (!TOKEN.matcher(token).matches()) {
-      throw new IOException("there is no token in " + file);
-    }
-    return token;
   }
 
   private static String reason(JsonClient.Answer answer) {

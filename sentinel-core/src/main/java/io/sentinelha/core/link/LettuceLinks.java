@@ -20,6 +20,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import java.io.IOException;
@@ -149,6 +150,11 @@ public final class LettuceLinks implements Links {
     } catch (IOException | ExecutionException | TimeoutException e) {
       log.atDebug().setCause(e).log("no warm-up, the first connections may come late");
     }
+  }
+
+  /** What nodes and peers answer instead of serving, by address. */
+  public Map<Endpoint, String> refusals() {
+    return objections.standing();
   }
 
   @Override

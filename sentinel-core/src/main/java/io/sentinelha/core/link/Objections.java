@@ -4,7 +4,9 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -55,6 +57,13 @@ final class Objections {
       return new Objections(this, node, credentials);
     }
 
+    /** The last objection of each node, until a new connection to it serves without one. */
+    Map<Endpoint, String> standing() {
+      Map<Endpoint, String> all = new HashMap<>();
+      nodes.forEach((node, told) -> told.last.ifPresent(words -> all.put(node, words)));
+      return all;
+    }
+
     private Told of(Endpoint node, Credentials credentials) {
       if (nodes.size() >= MOST_NODES) {
         nodes.clear();
@@ -67,6 +76,7 @@ final class Objections {
     private final Credentials credentials;
     private final Set<String> what = ConcurrentHashMap.newKeySet();
     private volatile boolean served;
+    private volatile Optional<String> last = Optional.empty();
 
     Told(Credentials credentials) {
       this.credentials = credentials;
@@ -88,6 +98,7 @@ final class Objections {
     Told told = memory.nodes.get(node);
     if (told != null) {
       told.served = true;
+      told.last = told.last.filter(words -> words.contains("NOPERM")); // The rest is over.
     }
   }
 
@@ -120,6 +131,7 @@ final class Objections {
   }
 
   private void log(String says, String command) {
+    memory.of(node, credentials).last = Optional.of(says);
     var line = log.atWarn().addKeyValue("node", node).addKeyValue("says", says);
     if (!command.isEmpty()) {
       line = line.addKeyValue("to", command);

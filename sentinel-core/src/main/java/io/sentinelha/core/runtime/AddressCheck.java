@@ -5,11 +5,13 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.core.status.Finding;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,6 +35,8 @@ final class AddressCheck {
   private final int port;
   private final BooleanSupplier isAnnounced;
   private final Set<String> told = ConcurrentHashMap.newKeySet();
+
+  private volatile Optional<Finding> finding = Optional.empty();
 
   /** What is told instead of the own address and port: an empty text or 0 for nothing. */
   private record Announced(String host, int port) {}
@@ -58,7 +62,11 @@ final class AddressCheck {
    */
   void tryAnnounced(DurableState.Identity identity) {
     Announced now = new Announced(identity.announceIp(), identity.announcePort());
-    if (now.equals(tried.getAndSet(now)) || (now.host().isEmpty() && now.port() == 0)) {
+    if (now.equals(tried.getAndSet(now))) {
+      return;
+    }
+    finding = Optional.empty();
+    if (now.host().isEmpty() && now.port() == 0) {
       return;
     }
     Thread trial = new Thread(() -> connect(now), "announced-address");
@@ -72,6 +80,7 @@ final class AddressCheck {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, at), TRIAL_MILLIS);
     } catch (ConnectException e) {
+      unreachableAt(new Endpoint(host, at));
       log.warn(
           "Others are told that this supervisor is at {}, and nobody listens there: they cannot"
               + " reach it. Correct 'sentinel announce-ip' and 'sentinel announce-port', or see"
@@ -95,6 +104,7 @@ final class AddressCheck {
       boolean reachable =
           isNameBound || listening.contains(host) || listening.stream().anyMatch(ALL::contains);
       if (!reachable && !isAnnounced.getAsBoolean() && told.add(host)) {
+        unreachableAt(new Endpoint(host, port));
         log.warn(
             "Others are told that this supervisor is at {}, but it listens only at {}: they"
                 + " cannot reach it. Add {} to 'bind', or set 'sentinel announce-ip'",
@@ -103,5 +113,19 @@ final class AddressCheck {
             host);
       }
     }
+  }
+
+  private void unreachableAt(Endpoint announced) {
+    finding =
+        Optional.of(
+            Finding.warning(
+                "announce",
+                "tells others that it is at " + announced + ", where it does not listen",
+                "make 'bind', 'sentinel announce-ip' and 'sentinel announce-port' agree"));
+  }
+
+  /** What was last found wrong. */
+  Optional<Finding> finding() {
+    return finding;
   }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
+import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.command.SentinelServer;
@@ -168,6 +169,25 @@ final class Listener implements AutoCloseable {
   /** The directives about TLS, as far as connections to others are encrypted. */
   Optional<TlsFiles> tls() {
     return settings.tls().onLinks() ? Optional.of(net.settings().tls().files()) : Optional.empty();
+  }
+
+  SslContext tlsContext() {
+    return net.settings().tls().context();
+  }
+
+  /** Whether anybody may ask for the status; on the server's thread. */
+  boolean isOpenToAll() {
+    boolean needsCertificate =
+        !settings.listen().isTcp()
+            && settings.tls().port() != 0
+            && !settings.tls().directives().containsKey("tls-auth-clients");
+    return (!needsCertificate || settings.metrics().tls())
+        && server.acl().definitions().stream()
+            .anyMatch(
+                user ->
+                    user.get(0).equals("default")
+                        && user.containsAll(List.of("on", "nopass", "+@all"))
+                        && user.stream().noneMatch(rule -> rule.startsWith("-")));
   }
 
   long mostClients() {

@@ -44,7 +44,7 @@ final class OpenFiles {
     return Math.min(Math.min(wanted, Integer.MAX_VALUE), Math.max(1, free));
   }
 
-  private static long limit() {
+  static long limit() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
         ? unix.getMaxFileDescriptorCount()
         : Long.MAX_VALUE;

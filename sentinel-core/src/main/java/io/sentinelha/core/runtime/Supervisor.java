@@ -1,6 +1,7 @@
 package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
+import io.netty.handler.ssl.SslContext;
 import io.sentinelha.core.command.Host;
 import io.sentinelha.core.command.Orders;
 import io.sentinelha.core.command.PendingScript;
@@ -10,6 +11,7 @@ import io.sentinelha.core.config.Program;
 import io.sentinelha.core.config.SaveResult;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.discovery.PodLabeller;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
@@ -22,6 +24,10 @@ import io.sentinelha.core.link.LettuceLinks;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.state.StateSaver;
+import io.sentinelha.core.status.Controls;
+import io.sentinelha.core.status.Finding;
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.resp.net.EventLoops;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -29,6 +35,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,7 +100,9 @@ public final class Supervisor implements AutoCloseable {
   private final Listener listener;
   private final Map<Long, Consumer<Reply>> questions = new ConcurrentHashMap<>();
   private final Scripts scripts;
-  private final SideThread aside = new SideThread("what-if");
+  private final SelfCheck selfCheck;
+  private final LiveOverview overview;
+  private final Optional<PodLabeller> labeller;
   private final AtomicLong lastRequest = new AtomicLong();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -116,6 +125,10 @@ public final class Supervisor implements AutoCloseable {
             new HistoryStore(store.history()),
             () -> System.currentTimeMillis() - clock.millis(),
             FailoverHistory.Bounds.DEFAULT);
+    this.selfCheck = new SelfCheck(config, store.history().folder());
+    this.overview =
+        new LiveOverview(this::view, clock::millis, this::post, history, this::surroundings);
+    this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new Listener(config, commands(settings), group, observer);
     if (settings.users().file().isEmpty()) { // Else ACL SAVE keeps them, and nothing else.
@@ -233,6 +246,7 @@ public final class Supervisor implements AutoCloseable {
     history.start();
     loop.post(new Event.Started());
     loop.start();
+    labeller.ifPresent(PodLabeller::start);
     log.info("Sentinel ID is {}", config().state().myId());
     addresses.tryAnnounced(config().state().identity());
   }
@@ -265,8 +279,7 @@ public final class Supervisor implements AutoCloseable {
         clock::millis,
         new EngineOrders(),
         new ProcessHost(settings),
-        new RememberedFailovers(history),
-        aside,
+        overview,
         this::membership);
   }
 
@@ -297,6 +310,32 @@ public final class Supervisor implements AutoCloseable {
   /** The last published view. */
   public SupervisorView view() {
     return loop.view();
+  }
+
+  /** What it tells operators. */
+  public Overview overview() {
+    return overview;
+  }
+
+  /** What operators can order. */
+  public Controls controls() {
+    return new EngineControls(new EngineOrders());
+  }
+
+  private StatusJson.Surroundings surroundings() {
+    List<Finding> findings = selfCheck.findings(view(), links.refusals());
+    addresses.finding().ifPresent(findings::add);
+    return new StatusJson.Surroundings(owner.version(), System.currentTimeMillis(), findings);
+  }
+
+  /** Whether clients are served without a login; that can change while it runs. */
+  public CompletableFuture<Boolean> isOpenToAll() {
+    return CompletableFuture.supplyAsync(listener::isOpenToAll, group);
+  }
+
+  /** How new connections of clients are encrypted; only with a {@code tls-port}. */
+  public SslContext tlsContext() {
+    return listener.tlsContext();
   }
 
   /** This supervisor's part in its cluster; empty when it has no list of members. */
@@ -335,6 +374,7 @@ public final class Supervisor implements AutoCloseable {
       }
     } else if (effect instanceof Effect.Chronicle chronicle) {
       history.take(chronicle.account());
+      observer.onAccount(chronicle.account());
     } else if (effect instanceof Effect.RunScript script) {
       scripts.run(script);
     } else if (effect instanceof Effect.LookUp name) {
@@ -357,6 +397,7 @@ public final class Supervisor implements AutoCloseable {
     if (notice.isPublished()) {
       listener.publish(notice.event(), notice.details());
     }
+    selfCheck.look(notice);
     observer.onNotice(notice);
   }
 
@@ -373,7 +414,8 @@ public final class Supervisor implements AutoCloseable {
     }
     listener.close();
     membership.ifPresent(Membership::close);
-    aside.close();
+    overview.close();
+    labeller.ifPresent(PodLabeller::close);
     scripts.close();
     try {
       loop.stop();

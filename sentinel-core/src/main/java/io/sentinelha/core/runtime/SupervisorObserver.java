@@ -1,5 +1,6 @@
 package io.sentinelha.core.runtime;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Notice;
 
 /**
@@ -26,6 +27,9 @@ public interface SupervisorObserver {
    * @param name in lower case; of a subcommand {@code container|name}
    */
   default void onCommand(String name, long nanos, boolean failed) {}
+
+  /** More is known of an attempt at a failover; called on the engine's thread. */
+  default void onAccount(Account account) {}
 
   /** A client was turned away. */
   default void onRejected(String reason) {}

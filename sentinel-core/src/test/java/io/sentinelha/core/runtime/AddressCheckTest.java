@@ -39,6 +39,7 @@ final class AddressCheckTest {
             s.requirePass(),
             s.users(),
             tls,
+            Optional.empty(),
             Optional.empty());
     return new AddressCheck(settings, () -> true);
   }

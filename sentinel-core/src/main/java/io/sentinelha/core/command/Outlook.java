@@ -1,0 +1,85 @@
+package io.sentinelha.core.command;
+
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.server.Deferred;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+
+/** SENTINEL STATUS and SENTINEL WHATIF, whose replies wait for fresh reports of the nodes. */
+final class Outlook {
+
+  private static final int NAME = 2;
+
+  private final Overview overview;
+
+  Outlook(Overview overview) {
+    this.overview = overview;
+  }
+
+  void status(Call call) {
+    Args request = call.args();
+    Optional<String> name =
+        request.count() > NAME ? Optional.of(request.text(NAME)) : Optional.empty();
+    if (request.count() > NAME + 1) {
+      call.reply().error("ERR syntax error: SENTINEL STATUS [<name>]");
+    } else if (name.isEmpty() || isWatched(call)) {
+      answer(call, overview.status(name), Reply::bulk);
+    }
+  }
+
+  void whatIf(Call call) {
+    if (isWatched(call)) {
+      answer(
+          call,
+          overview.forecast(call.args().text(NAME)),
+          (reply, forecast) ->
+              forecast.ifPresentOrElse(
+                  fields -> write(reply, fields), () -> reply.error(Inspection.NO_SUCH_PRIMARY)));
+    }
+  }
+
+  private boolean isWatched(Call call) {
+    boolean isWatched = overview.view().primaries().containsKey(call.args().text(NAME));
+    if (!isWatched) {
+      call.reply().error(Inspection.NO_SUCH_PRIMARY);
+    }
+    return isWatched;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.
+  private static <T> void answer(
+      Call call, CompletableFuture<T> coming, BiConsumer<Reply, T> writer) {
+    Deferred promise = call.defer();
+    coming.whenComplete(
+        (value, failure) ->
+            promise.complete(
+                reply -> {
+                  if (failure == null) {
+                    writer.accept(reply, value);
+                  } else if (failure instanceof RejectedExecutionException) {
+                    reply.error("ERR Too many forecasts are being made; try again");
+                  } else {
+                    reply.error("ERR internal error; see the log");
+                  }
+                }));
+  }
+
+  private static void write(Reply reply, Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      reply.map(fields.size());
+      fields.forEach((name, inner) -> write(reply.bulk(name.toString()), inner));
+    } else if (value instanceof List<?> items) {
+      reply.array(items.size());
+      items.forEach(item -> write(reply, item));
+    } else {
+      reply.bulk(value.toString());
+    }
+  }
+}

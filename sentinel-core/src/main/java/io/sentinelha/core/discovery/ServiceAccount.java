@@ -1,0 +1,27 @@
+package io.sentinelha.core.discovery;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** The files that Kubernetes gives a pod to talk to its API server. */
+final class ServiceAccount {
+
+  private static final Pattern TOKEN = Pattern.compile("[!-~]+");
+
+  private ServiceAccount() {}
+
+  /** Read again each time: it is replaced every hour or so. */
+  static String token(Path account) throws IOException {
+    Path file = account.resolve("token");
+    String token = Trust.text(file, "token").strip();
+    if (!TOKEN.matcher(token).matches()) {
+      throw new IOException("there is no token in " + file);
+    }
+    return token;
+  }
+
+  static String namespace(Path account) throws IOException {
+    return Trust.text(account.resolve("namespace"), "namespace").strip();
+  }
+}

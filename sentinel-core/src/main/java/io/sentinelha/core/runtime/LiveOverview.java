@@ -1,0 +1,143 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.history.FailoverHistory;
+import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.whatif.ForecastFields;
+import io.sentinelha.core.whatif.WhatIf;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers from the last published view, on a thread that neither decides nor serves clients. */
+final class LiveOverview implements Overview, AutoCloseable {
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  /** A report of this age is as good as a new one. */
+  private static final long FRESH_MILLIS = 100;
+
+  private static final long BALANCER_MILLIS = 1_000;
+  private static final long LONGEST_WAIT_MILLIS = 250;
+  private static final long LOOK_NANOS = 2_000_000;
+
+  /** More primaries than fit on a screen are shown as they last reported. */
+  private static final int MOST_REFRESHED = 20;
+
+  private final Supplier<SupervisorView> view;
+  private final LongSupplier clock;
+  private final Consumer<Event> engine;
+  private final FailoverHistory history;
+  private final Supplier<StatusJson.Surroundings> surroundings;
+  private final SideThread aside = new SideThread("what-if");
+
+  LiveOverview(
+      Supplier<SupervisorView> view,
+      LongSupplier clock,
+      Consumer<Event> engine,
+      FailoverHistory history,
+      Supplier<StatusJson.Surroundings> surroundings) {
+    this.view = view;
+    this.clock = clock;
+    this.engine = engine;
+    this.history = history;
+    this.surroundings = surroundings;
+  }
+
+  @Override
+  public SupervisorView view() {
+    return view.get();
+  }
+
+  @Override
+  public void refresh(String name) {
+    if (hasReportBefore(name, clock.getAsLong() - BALANCER_MILLIS)) {
+      engine.accept(new Event.Refresh(name, FRESH_MILLIS));
+    }
+  }
+
+  @Override
+  public CompletableFuture<String> status(Optional<String> name) {
+    Collection<String> names = name.map(Set::of).orElseGet(() -> view().primaries().keySet());
+    return afterReports(
+        names.size() <= MOST_REFRESHED ? names : List.of(),
+        () -> {
+          SupervisorView now = view();
+          List<PrimaryView> shown =
+              now.primaries().values().stream().filter(p -> names.contains(p.name())).toList();
+          return StatusJson.of(now, shown, clock.getAsLong(), surroundings.get());
+        });
+  }
+
+  @Override
+  public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
+    return afterReports(
+        List.of(name), () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+  }
+
+  private <T> CompletableFuture<T> afterReports(Collection<String> names, Supplier<T> answer) {
+    long asked = clock.getAsLong();
+    CompletableFuture<T> coming = new CompletableFuture<>();
+    try {
+      aside.execute(
+          () -> {
+            try {
+              awaitReports(names, asked);
+              coming.complete(answer.get());
+            } catch (RuntimeException e) {
+              log.atError().setCause(e).log("a status or forecast could not be made");
+              coming.completeExceptionally(e);
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      coming.completeExceptionally(e);
+    }
+    return coming;
+  }
+
+  private void awaitReports(Collection<String> names, long asked) {
+    Predicate<String> isStale = name -> hasReportBefore(name, asked - FRESH_MILLIS);
+    names.stream().filter(isStale).forEach(name -> engine.accept(new Event.Refresh(name, 0)));
+    while (names.stream().anyMatch(isStale) && clock.getAsLong() < asked + LONGEST_WAIT_MILLIS) {
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
+  }
+
+  /** Of a node that could give a newer one. */
+  private boolean hasReportBefore(String name, long moment) {
+    PrimaryView primary = view().primaries().get(name);
+    return primary != null
+        && Stream.concat(Stream.of(primary.node()), primary.replicas().stream())
+            .anyMatch(n -> !n.isDown() && n.link().connected() && n.infoAt() < moment);
+  }
+
+  @Override
+  public List<Map<String, String>> history(String name, int count) {
+    return history.list(name, count);
+  }
+
+  @Override
+  public Optional<String> account(String name, Optional<String> id) {
+    return history.json(name, id);
+  }
+
+  @Override
+  public void close() {
+    aside.close();
+  }
+}

@@ -1,0 +1,114 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.config.SentinelConfig;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.status.Finding;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What is wrong with this process, its files and its machine. */
+final class SelfCheck {
+
+  private static final long LEAST_ROOM_BYTES = 32L << 20;
+  private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
+
+  private final SentinelConfig config;
+  private final Path stateFolder;
+  private volatile Optional<String> namesake = Optional.empty();
+
+  SelfCheck(SentinelConfig config, Path stateFolder) {
+    this.config = config;
+    this.stateFolder = stateFolder;
+  }
+
+  void look(Notice notice) {
+    if (notice.event().equals("+sentinel-same-id")) {
+      namesake = Optional.of(notice.details().replaceFirst("(\\S+) (\\d+) .*", "$1:$2"));
+    }
+  }
+
+  /**
+   * Looks at the machine, so not for the engine's thread.
+   *
+   * @param refusals what nodes and peers have answered instead of serving
+   */
+  List<Finding> findings(SupervisorView view, Map<Endpoint, String> refusals) {
+    List<Finding> found = new ArrayList<>();
+    namesake.ifPresent(
+        other ->
+            found.add(
+                Finding.warning(
+                    "same-id",
+                    "has heard " + other + " use its id: both count as one",
+                    "if the file is a copy, delete 'sentinel myid' in one; if both run on one file, give each its own; then restart both")));
+    addresses(view)
+        .filter(refusals::containsKey)
+        .distinct()
+        .forEach(
+            node ->
+                found.add(
+                    Finding.warning(
+                            "refused",
+                            "is refused by " + node + ": " + refusals.get(node),
+                            "correct auth-user, auth-pass or sentinel-pass, or give the user that right")
+                        .about(node)));
+    config
+        .warnings()
+        .forEach(
+            warning ->
+                found.add(
+                    Finding.advice("config", warning.toString(), "change the file, and restart")));
+    long wanted = config.server().clients().most();
+    long allowed = OpenFiles.clients(wanted, view.primaries().size(), OpenFiles.limit());
+    if (allowed < wanted) {
+      found.add(
+          Finding.advice(
+              "open-files",
+              "may open only " + OpenFiles.limit() + " files, enough for " + allowed + " clients",
+              "raise ulimit -n, or LimitNOFILE of its unit"));
+    }
+    long room = stateFolder.toFile().getUsableSpace();
+    if (room < LEAST_ROOM_BYTES) {
+      found.add(
+          Finding.advice(
+              "disk",
+              "has only " + (room >> 20) + " MB left for its state",
+              "make room: it cannot vote without saving"));
+    }
+    if (isSwapped()) {
+      found.add(
+          Finding.advice(
+              "swapped",
+              "is partly in swap, and will be slow when it is needed",
+              "set MemorySwapMax=0 in its unit, or add memory"));
+    }
+    return found;
+  }
+
+  private static Stream<Endpoint> addresses(SupervisorView view) {
+    return view.primaries().values().stream()
+        .mapMulti(
+            (primary, each) -> {
+              each.accept(primary.node().address());
+              primary.replicas().forEach(replica -> each.accept(replica.address()));
+              primary.peers().forEach(peer -> each.accept(peer.address()));
+            });
+  }
+
+  private static boolean isSwapped() {
+    try {
+      return Files.readAllLines(PROCESS_STATUS).stream()
+          .anyMatch(line -> line.matches("VmSwap:\\s*[1-9].*"));
+    } catch (IOException e) {
+      return false; // Only Linux tells.
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What is wrong with one primary's group at this moment. */
+final class Faults {
+
+  /** Supervisors notice a silent primary up to a ping apart, and then ask each other. */
+  private static final long AGREEMENT_MILLIS = 2_000;
+
+  private final PrimaryView primary;
+  private final QuorumCheck quorum;
+  private final long now;
+  private final List<Finding> found = new ArrayList<>();
+
+  private Faults(SupervisorView view, PrimaryView primary, long now) {
+    this.primary = primary;
+    this.quorum = view.checkQuorum(primary);
+    this.now = now;
+  }
+
+  static List<Finding> of(SupervisorView view, PrimaryView primary, long now) {
+    Faults faults = new Faults(view, primary, now);
+    faults.master();
+    primary.replicas().forEach(faults::replica);
+    primary.peers().forEach(faults::peer);
+    return faults.found;
+  }
+
+  private void master() {
+    if (isReplaced()) {
+      found.add(
+          Finding.warning(
+              "repointing",
+              "replicas are being pointed at the new master",
+              "wait; one that copies everything takes as long as that"));
+    } else if (primary.node().isDown()) {
+      found.add(outage().from(primary.node().downSince()));
+    } else {
+      obstacle()
+          .ifPresent(
+              o ->
+                  found.add(
+                      new Finding(
+                          o.severity(),
+                          o.code(),
+                          "",
+                          "no failover would happen: " + o.text(),
+                          -1,
+                          o.remedy())));
+      if (primary.guardUnsatisfied()) {
+        found.add(
+            Finding.critical(
+                "writes-refused",
+                "the master refuses writes: too few replicas keep up",
+                "bring a replica back, or lower min-replicas-to-write and write-safety with 'sentinel set'"));
+      }
+    }
+  }
+
+  private boolean isReplaced() {
+    return !primary.address().equals(primary.node().address());
+  }
+
+  private Finding outage() {
+    String down = "master " + primary.node().address() + " is DOWN";
+    return obstacle()
+        .or(this::disagreement)
+        .or(this::failedAttempt)
+        .map(
+            o ->
+                Finding.critical(
+                    "outage",
+                    down + " and cannot be failed over: " + o.text(),
+                    "bring the master back, or " + o.remedy()))
+        .orElse(
+            Finding.critical(
+                "failing-over",
+                down + "; a failover is under way",
+                "wait a moment; 'sentinel events --follow' shows each step"));
+  }
+
+  private Optional<Finding> obstacle() {
+    String usable = "only " + quorum.usable() + " of the supervisors can vote, ";
+    if (!quorum.majority()) {
+      return Optional.of(
+          Finding.critical(
+              "no-majority",
+              usable + "which is no majority",
+              "start the missing supervisors; without them only 'sentinel failover' promotes a replica"));
+    }
+    if (!quorum.quorum()) {
+      return Optional.of(
+          Finding.critical(
+              "no-quorum",
+              usable + "and the quorum is " + primary.settings().quorum(),
+              "start more supervisors, or lower the quorum: sentinel set --all "
+                  + primary.name()
+                  + " quorum "
+                  + quorum.usable()));
+    }
+    if (primary.promotable() == 0) {
+      return Optional.of(
+          primary.replicas().isEmpty()
+              ? Finding.critical("no-replica", "no replica is known", "add a replica")
+              : Finding.critical(
+                  "no-replica",
+                  "no replica is fit",
+                  "mend a replica; 'sentinel what-if' says why each is unfit"));
+    }
+    return primary
+        .restraint()
+        .filter(r -> r.until() > now)
+        .map(
+            r ->
+                Finding.warning(
+                    "paused",
+                    "held back for another "
+                        + (r.until() - now) / 1_000
+                        + " s ("
+                        + r.reason()
+                        + ")",
+                    "wait; 'sentinel resume' ends a pause, 'sentinel failover' promotes a replica now"));
+  }
+
+  private Optional<Finding> disagreement() {
+    if (primary.objectivelyDownSince() >= 0
+        || now - primary.node().downSince() < AGREEMENT_MILLIS) {
+      return Optional.empty();
+    }
+    long agreeing = 1 + primary.peers().stream().filter(PeerView::saysPrimaryIsDown).count();
+    return Optional.of(
+        Finding.critical(
+            "no-agreement",
+            "only "
+                + agreeing
+                + " of the supervisors cannot reach it, and the quorum is "
+                + primary.settings().quorum(),
+            "check the network and auth-pass of those that cannot"));
+  }
+
+  private Optional<Finding> failedAttempt() {
+    return primary.outage().stream()
+        .filter(
+            moment ->
+                moment.what() == Account.What.ABORTED
+                    && now - primary.node().downSince() >= AGREEMENT_MILLIS)
+        .reduce((earlier, later) -> later)
+        .map(moment -> Finding.critical("aborted", moment.details(), "see 'sentinel explain'"));
+  }
+
+  private void replica(NodeView replica) {
+    Endpoint at = replica.address();
+    boolean isCalm = !primary.node().isDown() && !primary.isFailingOver() && replica.infoAt() >= 0;
+    if (replica.isDown()) {
+      found.add(
+          Finding.warning(
+                  "replica-down",
+                  "replica " + at + " is down",
+                  "start it; if it is gone for good, 'sentinel reset' on one supervisor after the other")
+              .about(at)
+              .from(replica.downSince()));
+    } else if (isCalm && replica.reportedRole() == Role.PRIMARY) {
+      found.add(
+          Finding.warning(
+                  "second-master",
+                  at + " says that it is a master too",
+                  "it is made a replica within seconds, and what is written there is lost")
+              .about(at)
+              .from(replica.reportedRoleSince()));
+    } else if (isCalm && !Roles.follows(primary, replica)) {
+      long since = replica.linkDownMillis() > 0 ? replica.infoAt() - replica.linkDownMillis() : -1;
+      found.add(
+          Finding.warning(
+                  "replica-unlinked",
+                  "replica " + at + " does not replicate from the master",
+                  "unless it is copying the data, see its log: masterauth, network, output buffer limit")
+              .about(at)
+              .from(since));
+    }
+  }
+
+  private void peer(PeerView peer) {
+    if (peer.isDown()) {
+      found.add(
+          Finding.warning(
+                  "supervisor-down",
+                  "supervisor " + peer.address() + " is down",
+                  "start it; if it is gone for good, 'sentinel reset' on the others, or 'sentinel cluster force-leave'")
+              .about(peer.address())
+              .from(peer.downSince()));
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/** Which data node may be sent writes or reads, for load balancers. */
+public final class Roles {
+
+  /** Reports that are no further apart were asked for together. */
+  private static final long TOGETHER_MILLIS = 100;
+
+  private static final Pattern REPLICA_LINE =
+      Pattern.compile("(?m)^slave\\d+:ip=([^,]+),port=(\\d+),state=online,offset=(\\d{1,18})");
+
+  private Roles() {}
+
+  /**
+   * Why a node must not be sent writes; empty when it is the master. One that this supervisor alone
+   * cannot reach stays the master.
+   */
+  public static Optional<String> objectionToMaster(PrimaryView primary, String node) {
+    if (!is(primary.address(), node)) {
+      return Optional.of("the master is " + primary.address());
+    }
+    boolean isDown = primary.objectivelyDownSince() >= 0 && is(primary.node().address(), node);
+    return isDown ? Optional.of("the master is down") : Optional.empty();
+  }
+
+  /** Why a node must not be sent reads as a replica; empty when it may. */
+  public static Optional<String> objectionToReplica(
+      PrimaryView primary, String node, OptionalLong mostLagBytes) {
+    Optional<NodeView> found =
+        primary.replicas().stream().filter(r -> is(r.address(), node)).findFirst();
+    if (found.isEmpty() || is(primary.address(), node)) {
+      return Optional.of("it is no replica of this master");
+    }
+    NodeView replica = found.get();
+    if (replica.isDown() || replica.isLoading() || !follows(primary, replica)) {
+      return Optional.of(replica.isDown() ? "it is down" : "it does not replicate from the master");
+    }
+    if (mostLagBytes.isEmpty()) {
+      return Optional.empty();
+    }
+    Long lag = lags(primary).get(replica.address());
+    if (lag == null) {
+      return Optional.of("its lag is not known yet");
+    }
+    return lag > mostLagBytes.getAsLong()
+        ? Optional.of("it lags by " + lag + " bytes")
+        : Optional.empty();
+  }
+
+  private static boolean is(Endpoint address, String text) {
+    return address.toString().equalsIgnoreCase(text) || bare(address).equalsIgnoreCase(text);
+  }
+
+  private static String bare(Endpoint address) {
+    return address.host() + ":" + address.port();
+  }
+
+  static boolean follows(PrimaryView primary, NodeView replica) {
+    return replica.reportedRole() == Role.REPLICA
+        && replica.replicationUp()
+        && replica.follows().equals(Optional.of(primary.address()));
+  }
+
+  /**
+   * How many bytes each linked replica lacks. Offsets of different moments say nothing, so they
+   * come from reports made together, or else from what the master last had acknowledged.
+   */
+  public static Map<Endpoint, Long> lags(PrimaryView primary) {
+    NodeView master = primary.node();
+    Map<Endpoint, Long> lags = new LinkedHashMap<>();
+    if (master.history().isEmpty() || master.isDown()) {
+      return lags;
+    }
+    Map<String, Long> acknowledged = new HashMap<>();
+    REPLICA_LINE
+        .matcher(master.infoText())
+        .results()
+        .forEach(
+            line ->
+                acknowledged.put(line.group(1) + ":" + line.group(2), Long.valueOf(line.group(3))));
+    for (NodeView replica : primary.replicas()) {
+      boolean isTogether = Math.abs(replica.infoAt() - master.infoAt()) <= TOGETHER_MILLIS;
+      long offset =
+          isTogether ? replica.offset() : acknowledged.getOrDefault(bare(replica.address()), -1L);
+      if (offset >= 0 && !replica.isDown() && follows(primary, replica)) {
+        lags.put(replica.address(), Math.max(0, master.history().get().offset() - offset));
+      }
+    }
+    return lags;
+  }
+}

@@ -1,0 +1,156 @@
+package io.sentinelha.core.status;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Electorate;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One supervisor's status as a document. Field names are a contract: see docs/metrics.md. */
+public final class StatusJson {
+
+  /**
+   * What the view does not know.
+   *
+   * @param wallMillis the time of day
+   * @param findings about the process and its machine
+   */
+  public record Surroundings(String version, long wallMillis, List<Finding> findings) {}
+
+  private final SupervisorView view;
+  private final long now;
+
+  private StatusJson(SupervisorView view, long now) {
+    this.view = view;
+    this.now = now;
+  }
+
+  /** The status of these primaries at a moment of the engine's clock. */
+  public static String of(
+      SupervisorView view, Collection<PrimaryView> primaries, long now, Surroundings around) {
+    StatusJson status = new StatusJson(view, now);
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
+    json.put("id", view.myId()).put("version", around.version());
+    json.put("timeMillis", around.wallMillis()).put("epoch", view.currentEpoch().value());
+    status.findings(json, status.own(), around.findings());
+    ArrayNode masters = json.putArray("masters");
+    primaries.forEach(primary -> status.master(masters.addObject(), primary));
+    return json.toString();
+  }
+
+  private List<Finding> own() {
+    List<Finding> found = new ArrayList<>();
+    if (view.savingFails()) {
+      found.add(
+          Finding.warning(
+              "unsaved",
+              "cannot save its state, so it does not vote",
+              "make room on its disk, or mend the rights; its log names the file"));
+    }
+    String moreTime = "give it processor time and memory that is not swapped";
+    if (view.tiltSince() >= 0) {
+      found.add(
+          Finding.warning(
+                  "tilt", "was held up for seconds and starts nothing for a while (tilt)", moreTime)
+              .from(view.tiltSince()));
+    } else if (view.tilts() > 0) {
+      found.add(
+          Finding.advice(
+              "tilted",
+              "has been held up for seconds since it started (tilts: " + view.tilts() + ")",
+              moreTime));
+    }
+    return found;
+  }
+
+  private void master(ObjectNode json, PrimaryView primary) {
+    int voters = view.electorate().map(Electorate::size).orElse(primary.peers().size() + 1);
+    boolean isReplaced = !primary.address().equals(primary.node().address());
+    json.put("name", primary.name()).put("address", primary.address().toString());
+    json.put("state", isReplaced ? "ok" : primary.status()).put("failover", primary.failover());
+    json.put("epoch", primary.configEpoch().value());
+    json.put("voters", voters).put("usable", view.checkQuorum(primary).usable());
+    json.putObject("settings")
+        .put("quorum", primary.settings().quorum())
+        .put("down-after-milliseconds", primary.settings().downAfterMillis())
+        .put("failover-timeout", primary.settings().failoverTimeoutMillis())
+        .put("write-safety", word(primary.settings().writeSafety()));
+    findings(json, Faults.of(view, primary, now), WeakSpots.of(primary, voters));
+    nodes(json.putArray("nodes"), primary);
+    ArrayNode peers = json.putArray("supervisors");
+    for (PeerView peer : primary.peers()) {
+      peers
+          .addObject()
+          .put("id", peer.runId())
+          .put("address", peer.address().toString())
+          .put("state", peer.isDown() ? "down" : "ok")
+          .put("findsMasterDown", peer.saysPrimaryIsDown());
+    }
+    ArrayNode outage = json.putArray("outage");
+    for (Account.Moment moment : primary.outage()) {
+      outage
+          .addObject()
+          .put("agoMillis", now - moment.at())
+          .put("what", word(moment.what()))
+          .put("subject", moment.subject())
+          .put("details", moment.details());
+    }
+  }
+
+  private void nodes(ArrayNode json, PrimaryView primary) {
+    Map<Endpoint, Long> lags = Roles.lags(primary);
+    List<NodeView> all = new ArrayList<>(primary.replicas());
+    all.add(primary.node());
+    all.sort(
+        Comparator.comparing((NodeView node) -> !node.address().equals(primary.address()))
+            .thenComparing(node -> node.address().toString()));
+    for (NodeView node : all) {
+      boolean isMaster = node.address().equals(primary.address());
+      String linked = isMaster || Roles.follows(primary, node) ? "ok" : "unlinked";
+      json.addObject()
+          .put("address", node.address().toString())
+          .put("role", isMaster ? "master" : "replica")
+          .put("state", node.isDown() ? "down" : linked)
+          .put("lagBytes", lags.get(node.address()))
+          .put("priority", node.priority())
+          .put("reportAgeMillis", age(node.infoAt()));
+    }
+  }
+
+  private void findings(ObjectNode json, List<Finding> some, List<Finding> more) {
+    ArrayNode all = json.putArray("findings");
+    Stream.concat(some.stream(), more.stream())
+        .sorted(Comparator.comparing(Finding::severity))
+        .forEach(
+            finding ->
+                all.addObject()
+                    .put("severity", word(finding.severity()))
+                    .put("code", finding.code())
+                    .put("subject", finding.subject())
+                    .put("text", finding.text())
+                    .put("forMillis", age(finding.since()))
+                    .put("remedy", finding.remedy()));
+  }
+
+  private @Nullable Long age(long moment) {
+    return moment < 0 ? null : Math.max(0, now - moment);
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,120 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.Ballot;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What in the set-up of one primary's group will hurt when something fails. */
+final class WeakSpots {
+
+  private static final int FEWEST_SUPERVISORS = 3;
+
+  private WeakSpots() {}
+
+  static List<Finding> of(PrimaryView primary, int voters) {
+    List<Finding> found = new ArrayList<>();
+    votes(primary, voters, found);
+    replicas(primary, found);
+    guard(primary, found);
+    return found;
+  }
+
+  private static void votes(PrimaryView primary, int voters, List<Finding> found) {
+    int quorum = primary.settings().quorum();
+    String toMajority =
+        "sentinel set --all " + primary.name() + " quorum " + Ballot.majority(voters);
+    if (voters < FEWEST_SUPERVISORS) {
+      found.add(
+          Finding.advice(
+              "few-supervisors",
+              "with fewer than three supervisors, the loss of one ends all failovers",
+              "run three, on three machines"));
+    } else if (quorum > Ballot.majority(voters)) {
+      found.add(
+          Finding.advice(
+              "quorum-high",
+              "the quorum "
+                  + quorum
+                  + " is above the majority of "
+                  + voters
+                  + " supervisors: fewer of them may fail",
+              toMajority));
+    } else if (quorum == 1) {
+      found.add(
+          Finding.advice(
+              "quorum-low",
+              "with quorum 1, one supervisor with a bad network fails a healthy master over",
+              toMajority));
+    }
+  }
+
+  private static void replicas(PrimaryView primary, List<Finding> found) {
+    List<NodeView> eligible = primary.replicas().stream().filter(r -> r.priority() != 0).toList();
+    if (eligible.isEmpty() && !primary.replicas().isEmpty()) {
+      found.add(
+          Finding.advice(
+              "priorities-zero",
+              "every replica has priority 0, so none is ever promoted",
+              "CONFIG SET replica-priority 100 on one of them"));
+    }
+    boolean priorityDecides = !primary.settings().offsetFirst() && !primary.settings().isLossless();
+    if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
+      found.add(
+          Finding.advice(
+              "priorities-differ",
+              "priorities differ: the preferred replica is promoted even if another has more writes",
+              "if writes matter more: sentinel set --all "
+                  + primary.name()
+                  + " promotion-order offset"));
+    }
+    String host = primary.address().host();
+    if (!eligible.isEmpty() && eligible.stream().allMatch(r -> r.address().host().equals(host))) {
+      found.add(
+          Finding.advice(
+              "one-host",
+              "the master and all replicas that could replace it are on " + host,
+              "move a replica to another machine"));
+    }
+  }
+
+  private static void guard(PrimaryView primary, List<Finding> found) {
+    Guard guard = primary.settings().enforcedGuard();
+    int replicas = primary.replicas().size();
+    long downAfter = primary.settings().downAfterMillis();
+    if (!guard.isOn()) {
+      if (replicas > 1 && primary.node().goodReplicas() < 0) {
+        found.add(
+            Finding.advice(
+                "no-guard",
+                "a master that is cut off goes on taking writes, which are lost",
+                "sentinel set --all " + primary.name() + " write-safety guarded"));
+      }
+      return;
+    }
+    if (guard.minReplicas() >= replicas) {
+      found.add(
+          Finding.advice(
+              "guard-tight",
+              "the guard needs "
+                  + guard.minReplicas()
+                  + " of "
+                  + replicas
+                  + " replicas: after a failover the new master refuses writes",
+              "add a replica, or lower min-replicas-to-write"));
+    }
+    if (!guard.isSynchronous() && guard.maxLagSeconds() * 1_000L > downAfter) {
+      found.add(
+          Finding.advice(
+              "guard-window",
+              "a master that is cut off takes writes for "
+                  + guard.maxLagSeconds()
+                  + " s, but is replaced after "
+                  + downAfter
+                  + " ms",
+              "lower min-replicas-max-lag, or raise down-after-milliseconds"));
+    }
+  }
+}

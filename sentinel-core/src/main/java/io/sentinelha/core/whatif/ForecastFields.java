@@ -1,0 +1,59 @@
+package io.sentinelha.core.whatif;
+
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/** A forecast as names with texts, or with lists of such maps: the form of replies and of JSON. */
+public final class ForecastFields {
+
+  private ForecastFields() {}
+
+  public static Map<String, Object> of(Forecast f) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    put(all, "name", f.name());
+    put(all, "ip", f.address().host());
+    put(all, "port", f.address().port());
+    put(all, "outcome", f.outcome().word());
+    put(all, "headline", f.headline());
+    put(all, "promoted", f.promoted().map(Object::toString).orElse(""));
+    put(all, "agreeing", f.agreeing());
+    put(all, "quorum", f.quorum());
+    put(all, "votes", f.votes());
+    put(all, "votes-needed", f.needed());
+    put(all, "voters", f.voters());
+    put(all, "down-after-milliseconds", f.downAfterMillis());
+    put(all, "connection-refused-down-after-milliseconds", f.refusedDownAfterMillis());
+    put(all, "tilt-milliseconds", f.tiltMillis());
+    put(all, "master-awaited-milliseconds", f.awaitedMillis());
+    all.put("sentinels", f.peers().stream().map(ForecastFields::peer).toList());
+    all.put("replicas", f.replicas().stream().map(ForecastFields::replica).toList());
+    return all;
+  }
+
+  private static Map<String, Object> peer(Forecast.Witness peer) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    put(all, "runid", peer.runId());
+    put(all, "ip", peer.address().host());
+    put(all, "port", peer.address().port());
+    put(all, "agrees", peer.agrees() ? "yes" : "no");
+    put(all, "votes", peer.votes() ? "yes" : "no");
+    put(all, "text", peer.text());
+    return all;
+  }
+
+  private static Map<String, Object> replica(Forecast.Candidate replica) {
+    Map<String, Object> all = new LinkedHashMap<>();
+    put(all, "ip", replica.address().host());
+    put(all, "port", replica.address().port());
+    put(all, "verdict", replica.judgement().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    put(all, "text", replica.reason());
+    put(all, "slave-priority", replica.priority());
+    put(all, "slave-repl-offset", replica.offset());
+    return all;
+  }
+
+  private static void put(Map<String, Object> all, String name, Object value) {
+    all.put(name, value.toString());
+  }
+}
