@@ -20,8 +20,12 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.util.concurrent.Future;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,16 +103,58 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       send(ctx, request, refusal(request.decoderResult()), false);
       return;
     }
-    boolean head = request.method().equals(HttpMethod.HEAD);
-    if (!head && !request.method().equals(HttpMethod.GET)) {
-      send(ctx, request, Page.text(405, "only GET and HEAD are served here\n"), false);
+    Request asked;
+    try {
+      asked = read(request);
+    } catch (IllegalArgumentException e) {
+      send(
+          ctx,
+          request,
+          Page.text(400, "a % in the address must be followed by two hexadecimal digits\n"),
+          false);
       return;
     }
-    String accept = String.join(",", request.headers().getAll(HttpHeaderNames.ACCEPT));
-    Page page = pages.get(new QueryStringDecoder(request.uri()).rawPath(), accept);
-    boolean hasBody =
-        HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0;
-    send(ctx, request, page, HttpUtil.isKeepAlive(request) && !hasBody);
+    answering = true;
+    expect(ctx);
+    pages
+        .answer(asked)
+        .thenAccept(
+            page -> {
+              if (ctx.executor().inEventLoop()) {
+                deliver(ctx, request, page);
+              } else {
+                ctx.executor().execute(() -> deliver(ctx, request, page));
+              }
+            });
+  }
+
+  private static Request read(HttpRequest request) {
+    QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+    List<String> path =
+        Stream.of(uri.rawPath().split("/", -1))
+            .skip(1)
+            .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
+            .toList();
+    Map<String, String> query = new HashMap<>();
+    uri.parameters().forEach((name, values) -> query.put(name, values.get(0)));
+    return new Request(
+        request.method().name(),
+        path,
+        query,
+        String.join(",", request.headers().getAll(HttpHeaderNames.ACCEPT)),
+        request.headers().get(HttpHeaderNames.AUTHORIZATION, ""));
+  }
+
+  private void deliver(ChannelHandlerContext ctx, HttpRequest request, Page page) {
+    if (!page.equals(Page.EVENTS) || request.method().equals(HttpMethod.HEAD)) {
+      boolean hasBody =
+          HttpUtil.isTransferEncodingChunked(request) || HttpUtil.getContentLength(request, 0L) > 0;
+      send(ctx, request, page, HttpUtil.isKeepAlive(request) && !hasBody && page.status() != 405);
+    } else if (!HttpEventStream.open(ctx.channel(), pages.events())) {
+      send(ctx, request, Page.text(503, "too many event streams are open\n"), false);
+    } else if (deadline != null) {
+      deadline.cancel(false);
+    }
   }
 
   private static Page refusal(DecoderResult result) {
@@ -132,10 +178,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         .headers()
         .set(HttpHeaderNames.CONTENT_TYPE, page.type())
         .set(HttpHeaderNames.CONTENT_LENGTH, content.length)
+        .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
         .set("x-content-type-options", "nosniff");
-    if (page.status() == 405) {
-      response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
-    }
+    page.headers().forEach(response.headers()::set);
     answering = true;
     if (keepAlive) {
       ctx.writeAndFlush(response)

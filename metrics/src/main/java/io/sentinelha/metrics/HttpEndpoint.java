@@ -11,18 +11,19 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * The HTTP endpoint: {@code /metrics} for Prometheus and {@code /healthz} for whoever wants to know
- * whether the process works. Read-only. One thread serves all; a client that is slow, or does not
- * finish its request, keeps nobody waiting.
+ * Serves the {@link Pages}. One thread serves all; a client that is slow, or does not finish its
+ * request, keeps nobody waiting.
  */
 public final class HttpEndpoint implements AutoCloseable {
 
@@ -30,7 +31,15 @@ public final class HttpEndpoint implements AutoCloseable {
   public record Health(boolean ok, String text) {}
 
   /**
-   * How much strangers may take.
+   * Where and how to listen.
+   *
+   * @param port 0 for any free one
+   * @param tls asked for each connection, because certificates are replaced
+   */
+  public record Address(String host, int port, Optional<Supplier<SslContext>> tls) {}
+
+  /**
+   * How much clients may take.
    *
    * @param lineBytes longest request line; positive
    * @param headerBytes all headers of a request together; positive
@@ -56,16 +65,17 @@ public final class HttpEndpoint implements AutoCloseable {
   /**
    * Opens the endpoint.
    *
-   * @param port 0 for any free one
    * @throws IOException if the address cannot be listened on, naming it
    */
   public static HttpEndpoint open(
-      String host, int port, SupervisorMetrics metrics, Supplier<Health> health)
+      Address address, SupervisorMetrics metrics, Supplier<Health> health, Api api)
       throws IOException {
-    return open(host, port, new Pages(metrics, health), Bounds.DEFAULT);
+    return open(address, new Pages(metrics, health, api), Bounds.DEFAULT);
   }
 
-  static HttpEndpoint open(String host, int port, Pages pages, Bounds bounds) throws IOException {
+  static HttpEndpoint open(Address address, Pages pages, Bounds bounds) throws IOException {
+    String host = address.host();
+    int port = address.port();
     AtomicInteger connections = new AtomicInteger();
     EventLoopGroup group =
         new MultiThreadIoEventLoopGroup(
@@ -81,6 +91,11 @@ public final class HttpEndpoint implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    address
+                        .tls()
+                        .ifPresent(
+                            tls ->
+                                channel.pipeline().addLast(tls.get().newHandler(channel.alloc())));
                     channel
                         .pipeline()
                         .addLast(codec(bounds), new HttpConnection(pages, bounds, connections));

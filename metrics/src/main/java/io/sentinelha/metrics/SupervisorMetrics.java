@@ -14,6 +14,8 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.registry.Collector;
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.runtime.SupervisorObserver;
@@ -81,6 +83,8 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
           "+guard-unsatisfied");
 
   private final PrometheusMeterRegistry registry = newRegistry();
+  private final FailoverMeters failovers = new FailoverMeters(registry);
+  private final EventFeed feed = new EventFeed();
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Map<String, Timer> commands = new ConcurrentHashMap<>();
   private final Map<String, Timer> failedCommands = new ConcurrentHashMap<>();
@@ -159,6 +163,9 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
    */
   public void watch(Supplier<SupervisorView> view, LongSupplier clock, String version) {
     registry.getPrometheusRegistry().register(new ViewCollector(view, clock, version));
+    registry
+        .getPrometheusRegistry()
+        .register((Collector) () -> failovers.lastSwitches(view.get().primaries().keySet()));
   }
 
   /**
@@ -195,7 +202,17 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   public void onNotice(Notice notice) {
     if (notice.isPublished()) {
       events(notice.event()).increment();
+      feed.publish(notice);
     }
+  }
+
+  EventFeed feed() {
+    return feed;
+  }
+
+  @Override
+  public void onAccount(Account account) {
+    failovers.count(account);
   }
 
   private Counter events(String event) {

@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.status.Roles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -61,8 +62,7 @@ final class ViewCollector implements MultiCollector {
 
   private static void global(SupervisorView view, List<MetricSnapshot> all) {
     all.add(gauge("redis_up", "1: this supervisor answers", 1));
-    all.add(
-        gauge("redis_sentinel_masters", "Number of watched primaries", view.primaries().size()));
+    all.add(gauge("redis_sentinel_masters", "Number of watched masters", view.primaries().size()));
     all.add(
         gauge(
             "redis_sentinel_tilt",
@@ -104,7 +104,7 @@ final class ViewCollector implements MultiCollector {
         each(
             primaries,
             "redis_sentinel_master_slaves",
-            "Known replicas of the primary",
+            "Known replicas of the master",
             p -> p.replicas().size()));
     all.add(
         each(
@@ -116,7 +116,7 @@ final class ViewCollector implements MultiCollector {
         each(
             primaries,
             "redis_sentinel_master_sentinels",
-            "Known supervisors of the primary, this one included",
+            "Known supervisors of the master, this one included",
             p -> p.peers().size() + 1));
     all.add(
         each(
@@ -129,16 +129,34 @@ final class ViewCollector implements MultiCollector {
         each(
             primaries,
             "redis_sentinel_master_config_epoch",
-            "Version of the primary's address; rises with each failover",
+            "Version of the master's address; rises with each failover",
             p -> (double) p.configEpoch().value()));
     all.add(
         each(
             primaries,
             "redis_sentinel_master_last_ok_ping_reply_seconds",
-            "Time since the primary's last valid answer",
+            "Time since the master's last valid answer",
             p -> (now - p.node().link().lastValidReply()) / MILLIS_PER_SECOND));
     own(primaries, all);
     LossGauges.add(primaries, all);
+    all.add(lags(primaries));
+  }
+
+  private static GaugeSnapshot lags(List<PrimaryView> primaries) {
+    GaugeSnapshot.Builder gauge =
+        GaugeSnapshot.builder()
+            .name("sentinelha_replica_lag_bytes")
+            .help("Bytes of the master's stream that a linked replica lacked at the last report");
+    for (PrimaryView p : primaries) {
+      Roles.lags(p)
+          .forEach(
+              (replica, bytes) ->
+                  gauge.dataPoint(
+                      point(
+                          Labels.of("master_name", p.name(), "replica", replica.toString()),
+                          (double) bytes)));
+    }
+    return gauge.build();
   }
 
   private static void settings(List<PrimaryView> primaries, List<MetricSnapshot> all) {
@@ -179,25 +197,25 @@ final class ViewCollector implements MultiCollector {
         byName(
             primaries,
             "sentinelha_failover_in_progress",
-            "1 while this supervisor fails the primary over",
+            "1 while this supervisor fails the master over",
             p -> p.isFailingOver() ? 1 : 0));
     all.add(
         byName(
             primaries,
             "sentinelha_failover_paused",
-            "1 while no failover of the primary begins by itself",
+            "1 while no failover of the master begins by itself",
             p -> p.restraint().isPresent() ? 1 : 0));
     all.add(
         byName(
             primaries,
             "sentinelha_guard_unsatisfied",
-            "1 while the primary refuses writes for want of replicas",
+            "1 while the master refuses writes for want of replicas",
             p -> p.guardUnsatisfied() ? 1 : 0));
     all.add(
         byName(
             primaries,
             "sentinelha_links_down",
-            "Data nodes and peers of the primary without a connection",
+            "Data nodes and peers of the master without a connection",
             p ->
                 (p.node().link().connected() ? 0.0 : 1.0)
                     + p.replicas().stream().map(NodeView::link).filter(l -> !l.connected()).count()
@@ -208,7 +226,7 @@ final class ViewCollector implements MultiCollector {
     GaugeSnapshot.Builder gauge =
         GaugeSnapshot.builder()
             .name("redis_sentinel_master_status")
-            .help("1 while the primary is ok; the label tells ok, sdown or odown");
+            .help("1 while the master is ok; the label tells ok, sdown or odown");
     for (PrimaryView p : primaries) {
       Labels labels =
           Labels.of(

@@ -24,6 +24,9 @@ final class ArchitectureTest {
           "io.sentinelha.core.engine.PrimarySettings",
           "io.sentinelha.core.engine.Endpoint",
           "io.sentinelha.core.engine.Notice",
+          "io.sentinelha.core.status.Overview",
+          "io.sentinelha.core.status.Controls",
+          "io.sentinelha.core.status.Roles",
           "io.sentinelha.core.runtime.SupervisorObserver");
 
   private static final JavaClasses OURS =

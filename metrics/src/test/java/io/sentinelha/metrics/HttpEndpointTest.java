@@ -16,6 +16,7 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,9 @@ final class HttpEndpointTest {
 
   private HttpEndpoint start(Bounds bounds) {
     try {
-      Pages pages = new Pages(metrics, health::get);
-      return HttpEndpoint.open("127.0.0.1", 0, pages, bounds);
+      Pages pages = new Pages(metrics, health::get, new FixedSupervisor().api(Optional.empty()));
+      return HttpEndpoint.open(
+          new HttpEndpoint.Address("127.0.0.1", 0, Optional.empty()), pages, bounds);
     } catch (IOException e) {
       throw new AssertionError(e);
     }
@@ -87,10 +89,11 @@ final class HttpEndpointTest {
 
   @Test
   void whatIsNotThereIsNotFound() throws Exception {
-    for (String path : List.of("/", "/metrics/", "/metrics/x", "/healthz2", "/../metrics", "*")) {
+    for (String path : List.of("/metrics/", "/metrics/x", "/healthz2", "/../metrics", "*")) {
       assertThat(once("GET " + path + GET)).as(path).startsWith("HTTP/1.1 404 ");
     }
-    assertThat(once("GET /" + GET)).endsWith("not found; here are /metrics and /healthz\n");
+    assertThat(once("GET /x" + GET)).contains("not found; here are /, /metrics");
+    assertThat(once("GET /%zz" + GET)).startsWith("HTTP/1.1 400 ");
   }
 
   @Test
@@ -205,7 +208,13 @@ final class HttpEndpointTest {
   void anAddressThatIsTakenIsNamed() {
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(
-            () -> HttpEndpoint.open("127.0.0.1", endpoint.port(), metrics, health::get).close())
+            () ->
+                HttpEndpoint.open(
+                        new HttpEndpoint.Address("127.0.0.1", endpoint.port(), Optional.empty()),
+                        metrics,
+                        health::get,
+                        new FixedSupervisor().api(Optional.empty()))
+                    .close())
         .withMessageStartingWith(
             "cannot listen for metrics on 127.0.0.1:" + endpoint.port() + ": ");
   }

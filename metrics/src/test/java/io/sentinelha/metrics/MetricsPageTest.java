@@ -2,6 +2,7 @@ package io.sentinelha.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Account;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ final class MetricsPageTest {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
       metrics.watch(() -> Views.of(Views.primary("orders", false)), () -> 10_000, "1");
       metrics.onCommand("ping", 1, false);
+      metrics.onAccount(Views.failover(Account.Standing.LEADER, 1));
       metrics.onRejected("maxclients");
       Stream<String> types = metrics.scrape().lines().filter(line -> line.startsWith(TYPE));
       return types.map(line -> line.substring(TYPE.length()).split(" ")[0]).toList();

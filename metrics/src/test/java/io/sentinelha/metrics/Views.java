@@ -3,6 +3,7 @@ package io.sentinelha.metrics;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
@@ -91,12 +92,12 @@ final class Views {
         0,
         0,
         true,
-        Optional.empty(),
+        Optional.of(new Endpoint("127.0.0.1", 6379)),
         100,
         4711,
         true,
         -1,
-        Optional.empty(),
+        Optional.of(new History(ID, "", role == Role.PRIMARY ? 4811 : 4711, -1)),
         false,
         false,
         false,
@@ -120,5 +121,33 @@ final class Views {
 
   private static LinkView link(boolean connected) {
     return new LinkView(connected, 0, 0, -1, 8_500, 8_500);
+  }
+
+  /** A failover of "orders" whose master was silent for a second before it was found down. */
+  static Account failover(Account.Standing standing, long lostBytes) {
+    return new Account(
+        "orders",
+        7,
+        ID,
+        standing,
+        Account.Cause.SILENCE,
+        Account.Outcome.SWITCHED,
+        "",
+        new Endpoint("127.0.0.1", 6380),
+        Optional.empty(),
+        Optional.of(ID),
+        2,
+        3,
+        2,
+        0,
+        List.of(
+            new Account.Moment(1_000, Account.What.DOWN, "", ""),
+            new Account.Moment(1_500, Account.What.SWITCHED, "", "")),
+        0,
+        List.of(),
+        List.of(),
+        Map.of(),
+        primary("orders", false, OptionalLong.of(lostBytes)).lastLoss(),
+        "");
   }
 }

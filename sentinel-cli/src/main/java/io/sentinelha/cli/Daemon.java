@@ -5,6 +5,9 @@ import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.runtime.Supervisor;
+import io.sentinelha.core.runtime.SupervisorObserver;
+import io.sentinelha.metrics.Access;
+import io.sentinelha.metrics.Api;
 import io.sentinelha.metrics.HttpEndpoint;
 import io.sentinelha.metrics.SupervisorMetrics;
 import java.io.IOException;
@@ -16,14 +19,14 @@ import java.util.function.IntConsumer;
 final class Daemon implements AutoCloseable {
 
   private final Supervisor supervisor;
-  private final SupervisorMetrics metrics;
+  private final Optional<SupervisorMetrics> metrics;
   private final Optional<HttpEndpoint> http;
   private final PidFile pidFile;
   private final ServiceManager manager;
 
   private Daemon(
       Supervisor supervisor,
-      SupervisorMetrics metrics,
+      Optional<SupervisorMetrics> metrics,
       Optional<HttpEndpoint> http,
       PidFile pidFile,
       ServiceManager manager) {
@@ -42,14 +45,19 @@ final class Daemon implements AutoCloseable {
    */
   static Daemon start(ConfigFile file, Optional<Recorder.Settings> recording, Runnable end) {
     SentinelConfig config = file.config();
-    SupervisorMetrics metrics = new SupervisorMetrics();
+    ServerSettings.Metrics http = config.server().metrics();
+    // Meters that nobody can scrape would only cost memory and time.
+    Optional<SupervisorMetrics> metrics =
+        http.port() == 0 ? Optional.empty() : Optional.of(new SupervisorMetrics());
+    SupervisorObserver observer = metrics.isPresent() ? metrics.get() : SupervisorObserver.NONE;
     try {
-      Supervisor supervisor = Supervisor.start(file, metrics, new ThisProcess(end), recording);
-      metrics.watch(supervisor::view, supervisor::now, Version.text());
+      Supervisor supervisor = Supervisor.start(file, observer, new ThisProcess(end), recording);
       return new Daemon(
           supervisor,
           metrics,
-          endpoint(config.server().metrics(), supervisor, metrics),
+          metrics.isPresent()
+              ? Optional.of(endpoint(http, supervisor, metrics.get()))
+              : Optional.empty(),
           PidFile.write(config.server().daemon()),
           ServiceManager.of(config.server().daemon().supervised()));
     } catch (IOException e) {
@@ -57,15 +65,20 @@ final class Daemon implements AutoCloseable {
     }
   }
 
-  private static Optional<HttpEndpoint> endpoint(
+  private static HttpEndpoint endpoint(
       ServerSettings.Metrics settings, Supervisor supervisor, SupervisorMetrics metrics)
       throws IOException {
-    if (settings.port() == 0) {
-      return Optional.empty();
-    }
+    metrics.watch(supervisor::view, supervisor::now, Version.text());
     try {
-      return Optional.of(
-          HttpEndpoint.open(settings.bind(), settings.port(), metrics, () -> health(supervisor)));
+      Access access = Access.of(settings.tokenFile(), supervisor::isOpenToAll);
+      return HttpEndpoint.open(
+          new HttpEndpoint.Address(
+              settings.bind(),
+              settings.port(),
+              settings.tls() ? Optional.of(supervisor::tlsContext) : Optional.empty()),
+          metrics,
+          () -> health(supervisor),
+          new Api(supervisor.overview(), supervisor.controls(), access));
     } catch (IOException e) {
       supervisor.close();
       throw e;
@@ -114,6 +127,6 @@ final class Daemon implements AutoCloseable {
     pidFile.close();
     http.ifPresent(HttpEndpoint::close);
     supervisor.close();
-    metrics.close();
+    metrics.ifPresent(SupervisorMetrics::close);
   }
 }

@@ -1,0 +1,152 @@
+package io.sentinelha.metrics;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Account.Outcome;
+import io.sentinelha.core.engine.Account.Phase;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What stays visible of a failover that began and ended between two scrapes. Only its leader counts
+ * it, so that a sum over all supervisors counts it once. Every counter exists from the start:
+ * Prometheus sees no increase in a series that begins with 1.
+ */
+final class FailoverMeters {
+
+  private static final String AUTOMATIC = "automatic";
+  private static final String PLANNED = "planned";
+  private static final Duration[] BUCKETS =
+      LongStream.of(10, 50, 250, 1_000, 2_500, 10_000, 40_000, 180_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
+
+  /** Accounts are told again as more becomes known, but only the last few of each master. */
+  private static final int REMEMBERED = 10_000;
+
+  private record Switch(String trigger, long timeMillis) {}
+
+  private final MeterRegistry registry;
+  private final Counter lost;
+  private final Map<String, Long> lostByAccount = new LinkedHashMap<>();
+  private final Map<String, Switch> switches = new ConcurrentHashMap<>();
+
+  FailoverMeters(MeterRegistry registry) {
+    this.registry = registry;
+    lost =
+        Counter.builder("sentinelha.failover.lost")
+            .baseUnit("bytes")
+            .description("Bytes of writes known to be lost in failovers that this supervisor led")
+            .register(registry);
+    for (Outcome outcome : List.of(Outcome.SWITCHED, Outcome.ABORTED)) {
+      Stream.of(AUTOMATIC, PLANNED).forEach(trigger -> failovers(trigger, outcome));
+      Stream.of(Phase.values()).forEach(phase -> phase(phase, outcome));
+    }
+    Stream.of(AUTOMATIC, PLANNED).forEach(this::outage);
+    Stream.of(Account.Vote.State.values()).forEach(this::votes);
+  }
+
+  /** On the engine's thread. */
+  void count(Account account) {
+    if (account.outcome() != Outcome.SWITCHED && account.outcome() != Outcome.ABORTED) {
+      return;
+    }
+    String key = account.id() + " " + account.outcome();
+    if (!lostByAccount.containsKey(key)) {
+      countOnce(account);
+    }
+    long before = lostByAccount.getOrDefault(key, 0L);
+    long bytes = Math.max(before, account.loss().map(loss -> loss.bytes().orElse(0)).orElse(0L));
+    lostByAccount.put(key, bytes);
+    if (account.standing() == Account.Standing.LEADER) {
+      lost.increment((double) (bytes - before));
+    }
+    if (lostByAccount.size() > REMEMBERED) {
+      lostByAccount.remove(lostByAccount.keySet().iterator().next());
+    }
+  }
+
+  private void countOnce(Account account) {
+    String trigger =
+        switch (account.cause()) {
+          case ORDERED -> PLANNED;
+          case UNSEEN -> "unseen";
+          default -> AUTOMATIC;
+        };
+    if (account.outcome() == Outcome.SWITCHED) {
+      switches.put(account.primary(), new Switch(trigger, System.currentTimeMillis()));
+    }
+    if (account.standing() == Account.Standing.LEADER) {
+      failovers(trigger, account.outcome()).increment();
+      account
+          .phases()
+          .forEach(
+              (phase, millis) -> phase(phase, account.outcome()).record(Duration.ofMillis(millis)));
+      account.outage().ifPresent(millis -> outage(trigger).record(Duration.ofMillis(millis)));
+      account.votes().forEach(vote -> votes(vote.state()).increment());
+    }
+  }
+
+  /** Of the masters that are still watched. */
+  GaugeSnapshot lastSwitches(Set<String> watched) {
+    switches.keySet().retainAll(watched);
+    GaugeSnapshot.Builder gauge =
+        GaugeSnapshot.builder()
+            .name("sentinelha_last_switch_timestamp_seconds")
+            .help("When this supervisor last saw the master move");
+    switches.forEach(
+        (name, last) ->
+            gauge.dataPoint(
+                GaugeDataPointSnapshot.builder()
+                    .labels(Labels.of("master_name", name, "trigger", last.trigger))
+                    .value(last.timeMillis / 1e3)
+                    .build()));
+    return gauge.build();
+  }
+
+  private Counter failovers(String trigger, Outcome outcome) {
+    return Counter.builder("sentinelha.failovers")
+        .description("Failovers that this supervisor led")
+        .tags("trigger", trigger, "outcome", word(outcome))
+        .register(registry);
+  }
+
+  private Timer phase(Phase phase, Outcome outcome) {
+    return Timer.builder("sentinelha.failover.phase.duration")
+        .description("Length of each phase of the failovers that this supervisor led")
+        .tags("phase", word(phase), "outcome", word(outcome))
+        .serviceLevelObjectives(BUCKETS)
+        .register(registry);
+  }
+
+  private Timer outage(String trigger) {
+    return Timer.builder("sentinelha.failover.outage")
+        .description("From the last sign of life, or the order, until the new master was known")
+        .tag("trigger", trigger)
+        .serviceLevelObjectives(BUCKETS)
+        .register(registry);
+  }
+
+  private Counter votes(Account.Vote.State state) {
+    return Counter.builder("sentinelha.failover.votes")
+        .description("What voters answered in the elections that this supervisor won")
+        .tag("state", word(state))
+        .register(registry);
+  }
+
+  private static String word(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,77 @@
+package io.sentinelha.metrics;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Writes events to one client until it hangs up or falls behind. */
+@SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the channel.
+final class HttpEventStream implements Consumer<EventFeed.Item> {
+
+  /** Proxies close connections that are quiet for long. */
+  private static final long HEARTBEAT_SECONDS = 15;
+
+  private static final int MOST_UNSENT_BYTES = 256 << 10;
+
+  private final Channel channel;
+
+  private HttpEventStream(Channel channel) {
+    this.channel = channel;
+  }
+
+  /** To be called on the channel's thread; returns false when there are too many streams. */
+  static boolean open(Channel channel, EventFeed feed) {
+    HttpEventStream stream = new HttpEventStream(channel);
+    if (!feed.add(stream)) {
+      return false;
+    }
+    channel
+        .config()
+        .setWriteBufferWaterMark(new WriteBufferWaterMark(MOST_UNSENT_BYTES, MOST_UNSENT_BYTES));
+    HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+    head.headers()
+        .set(HttpHeaderNames.CONTENT_TYPE, Page.EVENTS.type())
+        .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
+        .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+    channel.writeAndFlush(head);
+    Future<?> heartbeat =
+        channel
+            .eventLoop()
+            .scheduleAtFixedRate(
+                () -> stream.write(":\n\n"), 0, HEARTBEAT_SECONDS, TimeUnit.SECONDS);
+    channel
+        .closeFuture()
+        .addListener(
+            closed -> {
+              feed.remove(stream);
+              heartbeat.cancel(false);
+            });
+    return true;
+  }
+
+  @Override
+  public void accept(EventFeed.Item item) {
+    // The channel is closed, and this reader removed, before its thread stops taking tasks.
+    channel.eventLoop().execute(() -> write(item.frame()));
+  }
+
+  private void write(String text) {
+    if (channel.isWritable()) {
+      channel.writeAndFlush(new DefaultHttpContent(Unpooled.copiedBuffer(text, UTF_8)));
+    } else {
+      channel.close();
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package io.sentinelha.metrics;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What a client asked for.
+ *
+ * @param path its segments, decoded; one empty segment for the root
+ * @param query the first value of each parameter
+ * @param accept the header; empty if there is none
+ * @param authorization likewise
+ */
+record Request(
+    String method,
+    List<String> path,
+    Map<String, String> query,
+    String accept,
+    String authorization) {
+
+  boolean isRead() {
+    return method.equals("GET") || method.equals("HEAD");
+  }
+
+  Optional<String> text(String name) {
+    return Optional.ofNullable(query.get(name));
+  }
+
+  OptionalLong number(String name, long least, long most) {
+    String text = query.get(name);
+    if (text == null) {
+      return OptionalLong.empty();
+    }
+    if (!text.matches("\\d{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
+      throw new Malformed(name + " must be a number from " + least + " to " + most);
+    }
+    return OptionalLong.of(Long.parseLong(text));
+  }
+
+  /** Never shows the token. */
+  @Override
+  public String toString() {
+    return method + " " + path;
+  }
+
+  /** A parameter cannot be used; the message is for the client. */
+  static final class Malformed extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    Malformed(String message) {
+      super(message, null, false, false);
+    }
+  }
+}
