@@ -1,6 +1,7 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;

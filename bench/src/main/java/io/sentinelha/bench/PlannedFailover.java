@@ -2,6 +2,7 @@ package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;

@@ -3,6 +3,7 @@ package io.sentinelha.bench;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.server.ListenException;
 import java.io.IOException;
 import java.io.PrintWriter;

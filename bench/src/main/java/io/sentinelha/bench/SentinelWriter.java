@@ -1,6 +1,7 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;

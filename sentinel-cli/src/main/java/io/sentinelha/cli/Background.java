@@ -1,5 +1,7 @@
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.ThisProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.config.Problem;

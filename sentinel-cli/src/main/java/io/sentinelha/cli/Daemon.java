@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;

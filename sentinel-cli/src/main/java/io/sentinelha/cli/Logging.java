@@ -8,6 +8,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.Layout;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import java.io.IOException;

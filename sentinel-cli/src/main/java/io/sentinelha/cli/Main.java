@@ -1,5 +1,17 @@
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.demo.DemoCommand;
+import io.sentinelha.cli.order.ClusterCommand;
+import io.sentinelha.cli.order.DiscoveryCommand;
+import io.sentinelha.cli.order.PauseCommand;
+import io.sentinelha.cli.order.PrestopCommand;
+import io.sentinelha.cli.order.ResumeCommand;
+import io.sentinelha.cli.order.SwitchoverCommand;
+import io.sentinelha.cli.query.ExplainCommand;
+import io.sentinelha.cli.query.HistoryCommand;
+import io.sentinelha.cli.query.QueryCommands;
+import io.sentinelha.cli.query.WhatIfCommand;
 import java.io.File;
 import java.io.PrintWriter;
 import java.security.Security;

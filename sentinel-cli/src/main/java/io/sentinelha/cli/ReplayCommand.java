@@ -2,6 +2,7 @@ package io.sentinelha.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.recorder.Replay;
 import io.sentinelha.core.recorder.ReplayReport;

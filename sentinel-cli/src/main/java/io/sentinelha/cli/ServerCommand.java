@@ -1,5 +1,6 @@
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.Supervision;

@@ -9,4 +9,5 @@
 @NullMarked
 package io.sentinelha.cli;
 
+import io.sentinelha.cli.base.Refusal;
 import org.jspecify.annotations.NullMarked;

@@ -2,6 +2,7 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.cli.query.HistoryCommand;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

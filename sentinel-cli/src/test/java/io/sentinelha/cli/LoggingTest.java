@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.sentinelha.it.bundled;
 
 import io.sentinelha.bench.Await;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.SentinelWriter;
 import io.sentinelha.bench.SentinelWriter.Acknowledged;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

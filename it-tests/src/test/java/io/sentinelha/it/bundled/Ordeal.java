@@ -1,11 +1,11 @@
 package io.sentinelha.it.bundled;
 
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.SentinelWriter;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.bundled.Announcements.Announcement;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.sentinelha.it.bundled;
 
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.sentinelha.it.bundled;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
 import io.sentinelha.it.bundled.Outage.Kind;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

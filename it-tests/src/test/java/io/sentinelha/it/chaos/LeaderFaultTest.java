@@ -2,8 +2,8 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ContainerNetwork.Ipam;
 import io.sentinelha.bench.Await;
-import io.sentinelha.bench.RespClient;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

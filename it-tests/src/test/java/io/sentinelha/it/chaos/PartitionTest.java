@@ -3,8 +3,8 @@ package io.sentinelha.it.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Await;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.sentinelha.it.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Await;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import org.junit.jupiter.api.Test;
 
 /** The primary dies, loses its cable, or hangs. */

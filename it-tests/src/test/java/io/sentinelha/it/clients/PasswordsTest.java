@@ -3,9 +3,9 @@ package io.sentinelha.it.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

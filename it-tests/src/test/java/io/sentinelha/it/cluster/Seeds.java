@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.sentinelha.it.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.RespClient;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;

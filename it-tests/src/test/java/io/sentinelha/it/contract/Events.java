@@ -1,7 +1,7 @@
 package io.sentinelha.it.contract;
 
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

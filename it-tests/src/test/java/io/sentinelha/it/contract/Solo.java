@@ -2,8 +2,8 @@ package io.sentinelha.it.contract;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.sentinelha.it.durability;
 
-import io.sentinelha.bench.RespClient;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.sentinelha.it.durability;
 
 import io.sentinelha.bench.Await;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sentinelha.it.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.RespClient;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

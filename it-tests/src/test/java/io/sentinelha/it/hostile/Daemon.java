@@ -2,9 +2,9 @@ package io.sentinelha.it.hostile;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
 import io.sentinelha.it.contract.Wire;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

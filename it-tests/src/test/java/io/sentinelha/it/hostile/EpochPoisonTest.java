@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.Await;
 import io.sentinelha.bench.Group;
-import io.sentinelha.bench.RespClient;
 import io.sentinelha.bench.ServerProcess;
 import io.sentinelha.it.contract.Wire;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

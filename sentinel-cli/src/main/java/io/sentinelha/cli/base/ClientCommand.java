@@ -1,0 +1,41 @@
+package io.sentinelha.cli.base;
+
+import io.sentinelha.core.engine.TextRule;
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** A command that talks to a running supervisor. */
+@Command(
+    exitCodeListHeading = "%nExit status:%n",
+    exitCodeList = {
+      "0:done",
+      "1:failed or refused; the reason is on standard error",
+      "2:wrong usage of the command line",
+      "3:no master of that name is watched",
+      "4:no supervisor answers at that address",
+      "7:the supervisor wants a password, or another one"
+    },
+    footerHeading = "%nExamples:%n")
+public abstract class ClientCommand implements Callable<Integer> {
+
+  @Spec protected CommandSpec spec;
+  @Mixin protected Target target = new Target();
+
+  protected final PrintWriter out() {
+    return spec.commandLine().getOut();
+  }
+
+  /** Prints a line for a person, or with --json a document of this kind. */
+  protected final void tell(String line, String kind, Map<String, ?> fields) {
+    if (target.wantsJson()) {
+      Output.json(out(), kind, fields);
+    } else {
+      out().println(TextRule.visible(line));
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.sentinelha.cli.base;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import io.sentinelha.core.engine.TextRule;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Tables for people and JSON for programs. */
+public final class Output {
+
+  private Output() {}
+
+  public static void json(PrintWriter out, String kind, List<?> items) {
+    json(out, kind, Map.of("items", items));
+  }
+
+  /** A document of this kind with these fields, sorted by name. */
+  public static void json(PrintWriter out, String kind, Map<String, ?> fields) {
+    Map<String, Object> document = new LinkedHashMap<>();
+    document.put("apiVersion", "v1");
+    document.put("kind", kind);
+    document.putAll(new TreeMap<>(fields));
+    json(out, document);
+  }
+
+  public static void json(PrintWriter out, Object document) {
+    try {
+      out.println(
+          new ObjectMapper()
+              .enable(SerializationFeature.INDENT_OUTPUT)
+              .writeValueAsString(document));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e); // Maps of strings and lists are always JSON.
+    }
+  }
+
+  /** Plain columns, as wide as their widest entry. */
+  public static void table(PrintWriter out, List<String> columns, List<Map<String, String>> items) {
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(columns.stream().map(c -> c.toUpperCase(Locale.ROOT)).toList());
+    items.forEach(
+        item ->
+            rows.add(
+                columns.stream().map(c -> TextRule.printable(item.getOrDefault(c, "-"))).toList()));
+    int[] widths = new int[columns.size()];
+    rows.forEach(
+        row -> {
+          for (int i = 0; i < widths.length; i++) {
+            widths[i] = Math.max(widths[i], row.get(i).length());
+          }
+        });
+    for (List<String> row : rows) {
+      StringBuilder line = new StringBuilder();
+      for (int i = 0; i < widths.length; i++) {
+        line.append(String.format("%-" + Math.max(1, widths[i]) + "s  ", row.get(i)));
+      }
+      out.println(line.toString().stripTrailing());
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package io.sentinelha.cli.base;
+
+/** A command that cannot be carried out: what to tell the user, and the exit status. */
+public final class Refusal extends RuntimeException {
+
+  public static final int FAILED = 1;
+  public static final int WRONG_USAGE = 2;
+  public static final int NO_SUCH_PRIMARY = 3;
+  public static final int UNREACHABLE = 4;
+  public static final int NOT_LET_IN = 7;
+
+  private static final long serialVersionUID = 1L;
+
+  private final int status;
+
+  public Refusal(int status, String text) {
+    super(text, null, false, false);
+    this.status = status;
+  }
+
+  public int status() {
+    return status;
+  }
+
+  public String text() {
+    return String.valueOf(getMessage());
+  }
+}

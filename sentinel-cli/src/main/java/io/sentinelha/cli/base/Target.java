@@ -1,0 +1,172 @@
+package io.sentinelha.cli.base;
+
+import static java.util.Objects.requireNonNull;
+
+import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Which supervisor to ask, how to log in, and in which form to print its answer. */
+public final class Target {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int CONNECT_MILLIS = 3_000;
+
+  @Option(names = "--help", usageHelp = true, description = "Show this help.")
+  @SuppressWarnings("UnusedVariable") // Read by picocli.
+  private boolean help;
+
+  @Option(
+      names = {"-h", "--host"},
+      paramLabel = "HOST",
+      description = "Address of the supervisor to ask (${DEFAULT-VALUE}).")
+  private String host = "127.0.0.1";
+
+  private int port = 26379;
+  private boolean isNamed = true;
+
+  @Spec(Spec.Target.MIXEE)
+  private @Nullable CommandSpec command;
+
+  @Option(names = "--user", paramLabel = "USER", description = "User to log in as (default).")
+  private Optional<String> user = Optional.empty();
+
+  @Option(
+      names = {"--pass", "--password"},
+      paramLabel = "PASSWORD",
+      description =
+          "Password. Others can see it in the list of processes: the environment variable"
+              + " REDISCLI_AUTH is safer.")
+  private Optional<String> password = Optional.empty();
+
+  @Mixin private TlsOptions tls = new TlsOptions();
+
+  @Option(
+      names = "--json",
+      description = "Print JSON with all fields that the supervisor tells, not only the columns.")
+  private boolean json;
+
+  @Option(
+      names = {"-p", "--port"},
+      paramLabel = "PORT",
+      defaultValue = "26379",
+      description = "Its port (${DEFAULT-VALUE}).")
+  void setPort(int number) {
+    if (number < 1 || number > 65_535) {
+      String text = "--port must be a port between 1 and 65535: got " + number;
+      throw new ParameterException(requireNonNull(command).commandLine(), text);
+    }
+    port = number;
+  }
+
+  public String address() {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  public boolean wantsJson() {
+    return json;
+  }
+
+  /** The same way of asking, at an address that nobody has typed. */
+  public Target at(String otherHost, int otherPort) {
+    Target other = new Target();
+    other.host = otherHost;
+    other.port = otherPort;
+    other.isNamed = false;
+    other.user = user;
+    other.password = password;
+    other.tls = tls;
+    return other;
+  }
+
+  /** The other supervisors of a master. */
+  public List<Target> peers(String master) {
+    return ask("SENTINELS", master).maps().stream()
+        .map(
+            peer ->
+                at(peer.getOrDefault("ip", ""), Integer.parseInt(peer.getOrDefault("port", "0"))))
+        .toList();
+  }
+
+  /** The names of all that it watches. */
+  public List<String> masters() {
+    return ask("MASTERS").maps().stream().map(master -> master.getOrDefault("name", "")).toList();
+  }
+
+  /** Host and port of a master. */
+  public List<String> addressOf(String master) {
+    List<String> address = ask("GET-MASTER-ADDR-BY-NAME", master).texts();
+    if (address.size() != 2) {
+      throw new Refusal(
+          Refusal.NO_SUCH_PRIMARY,
+          "no such master: '" + TextRule.visible(master) + "'; see 'sentinel masters'");
+    }
+    return address;
+  }
+
+  /** Sends SENTINEL with these words, on a connection of its own. */
+  public Answer ask(String... words) {
+    return ask(PATIENCE, List.of(words));
+  }
+
+  public Answer ask(Duration patience, List<String> words) {
+    try (Session session = open(patience)) {
+      return session.ask(words);
+    }
+  }
+
+  public Session open() {
+    return open(PATIENCE);
+  }
+
+  private Session open(Duration patience) {
+    try {
+      Socket socket =
+          RespClient.connect(host, port, (int) Math.min(CONNECT_MILLIS, patience.toMillis()));
+      Session session = new Session(this, new RespClient(tls.around(socket, host)), patience);
+      password
+          .or(() -> Optional.ofNullable(System.getenv("REDISCLI_AUTH")))
+          .filter(secret -> !secret.isEmpty())
+          .ifPresent(secret -> session.logIn(user.orElse("default"), secret));
+      return session;
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+  }
+
+  Refusal unreachable(IOException e) {
+    boolean isUnknown = e instanceof UnknownHostException;
+    String why = isUnknown ? "unknown host" : TextRule.visible(String.valueOf(e.getMessage()));
+    String advice =
+        isUnknown || e instanceof ConnectException
+            ? "; name one with --host and --port"
+            : "; check --host and --port, and whether it wants --tls or --cert";
+    return new Refusal(
+        Refusal.UNREACHABLE,
+        "no supervisor at " + address() + " (" + why + ")" + (isNamed ? advice : ""));
+  }
+
+  /** Prints entries as a table with these columns, or completely as JSON. */
+  public void print(
+      PrintWriter out, String kind, List<Map<String, String>> items, List<String> columns) {
+    if (json) {
+      Output.json(out, kind, items);
+    } else {
+      Output.table(out, columns, items);
+    }
+  }
+}

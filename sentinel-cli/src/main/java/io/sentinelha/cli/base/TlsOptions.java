@@ -1,0 +1,68 @@
+package io.sentinelha.cli.base;
+
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.sentinelha.resp.net.TlsFiles;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.Map;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import picocli.CommandLine.Option;
+
+/** Encryption towards a supervisor, with the options of redis-cli. */
+final class TlsOptions {
+
+  private static final int HANDSHAKE_MILLIS = 5_000;
+
+  @Option(names = "--tls", description = "Encrypt the connection; needs --cacert.")
+  private boolean isWanted;
+
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      description = "Certificate of the authority to trust.")
+  private String authority = "";
+
+  @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
+  private String certificate = "";
+
+  @Option(names = "--key", paramLabel = "FILE", description = "Its private key.")
+  private String key = "";
+
+  Socket around(Socket plain, String host) throws IOException {
+    if (!isWanted && authority.isEmpty() && certificate.isEmpty()) {
+      return plain;
+    }
+    try {
+      SSLSocket socket = (SSLSocket) factory().createSocket(plain, host, plain.getPort(), true);
+      socket.setSoTimeout(HANDSHAKE_MILLIS);
+      socket.startHandshake();
+      return socket;
+    } catch (IOException | Refusal e) {
+      plain.close();
+      throw e;
+    }
+  }
+
+  private SSLSocketFactory factory() throws IOException {
+    if (authority.isEmpty() || certificate.isEmpty() != key.isEmpty()) {
+      throw new Refusal(
+          Refusal.WRONG_USAGE, "--tls needs --cacert FILE, and --cert goes with --key");
+    }
+    try {
+      SslContextBuilder builder = SslContextBuilder.forClient();
+      new TlsFiles(
+              Map.of(
+                  "tls-ca-cert-file", authority, "tls-cert-file", certificate, "tls-key-file", key))
+          .toClient(builder);
+      return ((JdkSslContext) builder.build()).context().getSocketFactory();
+    } catch (IllegalArgumentException e) {
+      throw new Refusal(
+          Refusal.FAILED,
+          String.valueOf(e.getMessage())
+              .replace("tls-ca-cert-file", "--cacert")
+              .replaceAll("tls-(cert|key)-file", "--$1"));
+    }
+  }
+}

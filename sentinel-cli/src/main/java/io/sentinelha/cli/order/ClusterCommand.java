@@ -1,0 +1,67 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.Output;
+import io.sentinelha.cli.base.Target;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Shows and changes which supervisors belong together. */
+@Command(
+    name = "cluster",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Shows and changes which supervisors belong together, where they have an agreed list of"
+          + " members ('cluster.' directives)."
+    },
+    commandListHeading = "%nCommands:%n",
+    footerHeading = "%nExamples:%n",
+    footer = {
+      "  sentinel cluster status -p 26379",
+      "  sentinel cluster join sup1@10.0.0.1     make the supervisor that is asked a member there",
+      "  sentinel cluster force-leave sup3@10.0.0.3     take out one that will not come back"
+    },
+    subcommands = {
+      ClusterStatusCommand.class,
+      ClusterChanges.Join.class,
+      ClusterChanges.Leave.class,
+      ClusterChanges.ForceLeave.class,
+      ClusterChanges.Heal.class,
+      ClusterChanges.Forget.class,
+      CommandLine.HelpCommand.class
+    })
+public final class ClusterCommand implements Runnable {
+
+  /** Longer than any change waits for the others. */
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
+  }
+
+  /** Gives an order, and says how it ended. */
+  static int order(Target target, PrintWriter out, String done, String... words) {
+    String reply =
+        target.ask(PATIENCE, Stream.concat(Stream.of("CLUSTER"), Stream.of(words)).toList()).text();
+    String end = reply.contains("IGNORED") ? "Ignored: that is the supervisor itself." : done;
+    if (target.wantsJson()) {
+      Map<String, Object> document = new LinkedHashMap<>();
+      document.put("apiVersion", "v1");
+      document.put("kind", "Done");
+      document.put("message", end);
+      Output.json(out, document);
+    } else {
+      out.println(end);
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,114 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.Output;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.Session;
+import io.sentinelha.cli.base.Target;
+import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.client.RespClient;
+import java.io.Console;
+import java.io.PrintWriter;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** What a person sees of an ordered change of master: the plan, a question, each step, the end. */
+final class Handover {
+
+  private final Target target;
+  private final String name;
+  private final PrintWriter out;
+  private final String before;
+
+  Handover(Target target, String name, PrintWriter out) {
+    this.target = target;
+    this.name = name;
+    this.out = out;
+    this.before = present();
+  }
+
+  private String present() {
+    return String.join(":", target.addressOf(name));
+  }
+
+  boolean hasMoved() {
+    return !present().equals(before);
+  }
+
+  void propose(String plan, boolean isAgreed) {
+    if (!target.wantsJson()) {
+      say(name + " is at " + before + ". " + plan + ":");
+      for (Map<String, String> replica : target.ask("REPLICAS", name).maps()) {
+        say(
+            String.format(
+                "  %s priority %s, offset %s, link %s",
+                replica.get("name"),
+                replica.get("slave-priority"),
+                replica.get("slave-repl-offset"),
+                replica.get("master-link-status")));
+      }
+      say("  what-if: " + forecast());
+    }
+    if (!isAgreed && !agrees()) {
+      throw new Refusal(Refusal.FAILED, "nothing was done");
+    }
+  }
+
+  private String forecast() {
+    try {
+      return RespClient.toMap(target.ask("WHATIF", name).value()).getOrDefault("headline", "");
+    } catch (Refusal e) {
+      return e.text(); // The order may work all the same.
+    }
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // Before Java 22 there is none without a terminal.
+  private static boolean agrees() {
+    Console console = System.console();
+    if (console == null) {
+      return true; // A script has made up its mind.
+    }
+    String said = console.readLine("Go on? [y/N] ");
+    return said != null && said.toLowerCase(Locale.ROOT).startsWith("y");
+  }
+
+  /** Runs an order that returns when the master has moved. */
+  void carryOut(String kind, Runnable order) {
+    if (target.wantsJson()) {
+      order.run();
+      Output.json(out, kind, Map.of("name", name, "from", before, "to", present()));
+      return;
+    }
+    CompletableFuture<Void> steps;
+    try (Session events = target.open()) {
+      events.subscribe();
+      steps =
+          CompletableFuture.runAsync(
+              () -> showSteps(events), work -> new Thread(work, "steps").start());
+      order.run();
+    }
+    steps.exceptionally(closed -> null).join();
+    say(name + " is at " + present() + " now.");
+  }
+
+  private void showSteps(Session events) {
+    long begin = System.nanoTime();
+    while (true) {
+      Session.Event event = events.nextEvent();
+      if (event.concerns(name)) {
+        say(
+            String.format(
+                Locale.ROOT,
+                "  %6.3f s  %s %s",
+                (System.nanoTime() - begin) / 1e9,
+                event.name(),
+                event.details()));
+      }
+    }
+  }
+
+  private void say(String line) {
+    out.println(TextRule.visible(line));
+    out.flush();
+  }
+}

@@ -1,0 +1,62 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.VisibleWriter;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** What a data node has to do before it stops. */
+@Command(
+    name = "prestop",
+    description = {
+      "Hands over what a data node leads before it is stopped, so that no write is lost and none"
+          + " waits for a failover: for the stop hook of a container or a package upgrade.",
+      "",
+      "If the node is the master of something that the supervisor watches, another one takes its place"
+          + " by a switchover. If it is a replica, there is nothing to do."
+    },
+    exitCodeList = {
+      "0:the node can be stopped",
+      "1:it still leads, because there was no switchover; the reason is on standard error",
+      "2:wrong usage of the command line",
+      "4:no supervisor answers at that address",
+      "7:the supervisor wants a password, or another one"
+    },
+    footer = {
+      "  sentinel prestop --node 10.0.0.5:6379 -h 10.0.0.11 && systemctl restart redis-server"
+    })
+public final class PrestopCommand extends ClientCommand {
+
+  @Option(
+      names = "--node",
+      paramLabel = "HOST:PORT",
+      required = true,
+      description = "The node, as 'sentinel masters' shows it.")
+  private String node = "";
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "MILLIS",
+      description = "How long a switchover may take (${DEFAULT-VALUE}).")
+  private long timeout = 10_000;
+
+  @Override
+  public Integer call() {
+    PrintWriter out = new VisibleWriter(out());
+    List<String> led =
+        target.ask("MASTERS").maps().stream()
+            .filter(master -> node.equals(master.get("ip") + ":" + master.get("port")))
+            .map(master -> master.getOrDefault("name", ""))
+            .toList();
+    for (String name : led) {
+      SwitchoverCommand.give(target, List.of("SWITCHOVER", name), timeout);
+      out.println(name + " has another master now.");
+    }
+    if (led.isEmpty()) {
+      out.println(node + " leads nothing.");
+    }
+    return 0;
+  }
+}

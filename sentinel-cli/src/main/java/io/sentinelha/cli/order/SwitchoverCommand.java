@@ -1,0 +1,84 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+
+/** A planned failover that loses no write. */
+@Command(
+    name = "switchover",
+    mixinStandardHelpOptions = false,
+    description = {
+      "Makes a replica the master without losing a write, for example before a restart.",
+      "",
+      "A majority of the supervisors must agree. Writes pause until the replica has all of them; if"
+          + " anything goes wrong before it is promoted, they go on as before. On a terminal it asks"
+          + " first."
+    },
+    exitCodeList = {
+      "0:done: the new master takes writes",
+      "1:refused or given up; the reason is on standard error, and the old master takes writes",
+      "2:wrong usage of the command line",
+      "3:no master of that name is watched",
+      "4:no supervisor answers at that address",
+      "7:the supervisor wants a password, or another one"
+    },
+    footer = {
+      "  sentinel switchover mymaster",
+      "  sentinel switchover mymaster --to 10.0.0.6:6379 --timeout 5000 --yes"
+    })
+public final class SwitchoverCommand extends ClientCommand {
+
+  private static final long MARGIN_MILLIS = 30_000;
+
+  @Parameters(paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Option(names = "--to", paramLabel = "HOST:PORT", description = "Which replica (the best one).")
+  private Optional<String> to = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "MILLIS",
+      description = "After this long without success writes go on (${DEFAULT-VALUE}).")
+  private long timeout = 10_000;
+
+  @Option(names = "--yes", description = "Do not ask.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    List<String> order = new ArrayList<>(List.of("SWITCHOVER", name));
+    to.ifPresent(
+        place -> {
+          int colon = place.lastIndexOf(':');
+          if (colon < 1 || !place.substring(colon + 1).matches("[0-9]{1,5}")) {
+            throw new ParameterException(
+                spec.commandLine(), "--to must be HOST:PORT: got '" + place + "'");
+          }
+          order.addAll(
+              List.of(
+                  "TO",
+                  place.substring(0, colon).replace("[", "").replace("]", ""),
+                  place.substring(colon + 1)));
+        });
+    Handover handover = new Handover(target, name, out());
+    handover.propose(to.orElse("The best replica") + " takes over", yes);
+    handover.carryOut("Switchover", () -> give(target, order, timeout));
+    return 0;
+  }
+
+  /** Orders a switchover, and waits for its end. */
+  static void give(Target target, List<String> order, long timeoutMillis) {
+    List<String> words = new ArrayList<>(order);
+    words.addAll(List.of("TIMEOUT", Long.toString(timeoutMillis)));
+    target.ask(Duration.ofMillis(Math.max(0, timeoutMillis)).plusMillis(MARGIN_MILLIS), words);
+  }
+}

@@ -1,0 +1,116 @@
+package io.sentinelha.cli.query;
+
+import static io.sentinelha.cli.query.Explanation.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells in plain words what a failover cost, or a restart without one. */
+final class LossText {
+
+  private static final String EXACT = "exact";
+  private static final String AT_LEAST = "at-least";
+  private static final String UNKNOWN = "unknown";
+
+  /** What is worth more comes later. */
+  private static final List<String> CERTAINTIES = List.of(UNKNOWN, AT_LEAST, EXACT);
+
+  private final JsonNode loss;
+  private final boolean isRestart;
+  private final String whose;
+
+  /** Whoever compared the very ends is right; of lower bounds, the greatest. */
+  LossText(Explanation all) {
+    this.loss =
+        all.witnesses().stream()
+            .map(w -> w.account().path("loss"))
+            .max(
+                Comparator.comparingInt((JsonNode l) -> CERTAINTIES.indexOf(certainty(l)))
+                    .thenComparingLong(l -> l.path("atLeastBytes").asLong(-1))
+                    .thenComparingInt(JsonNode::size))
+            .orElseThrow();
+    this.isRestart = all.end().text("outcome").equals("stayed");
+    this.whose = isRestart ? "the master" : "the old master";
+  }
+
+  /** The first release does not say it, and means nothing by 0. */
+  private static String certainty(JsonNode loss) {
+    String told = text(loss.path("certainty"));
+    if (CERTAINTIES.contains(told)) {
+      return told;
+    }
+    return loss.path("atLeastBytes").asLong() > 0 ? AT_LEAST : UNKNOWN;
+  }
+
+  String inShort() {
+    String bytes = text(loss.path("atLeastBytes"));
+    String what = " bytes of " + whose + "'s stream of writes";
+    return switch (certainty(loss)) {
+      case EXACT ->
+          bytes.equals("0")
+              ? "nothing: " + whose + " took no write that is missing"
+              : "exactly " + bytes + what;
+      case AT_LEAST -> "at least " + bytes + what;
+      default ->
+          text(loss.path("formerOffset")).isEmpty() || text(loss.path("keptOffset")).isEmpty()
+              ? "not known: what there was and what there is cannot be compared"
+              : "not known: nothing tells what " + whose + " took last";
+    };
+  }
+
+  /** What the figure rests on, and when the missing writes were taken. */
+  List<String> details() {
+    List<String> lines = new ArrayList<>();
+    String former = text(loss.path("formerOffset"));
+    String kept = text(loss.path("keptOffset"));
+    if (!former.isEmpty()) {
+      lines.add(whose + "'s stream is known up to byte " + former + ",");
+      lines.add("  from " + source() + time("knownAt").map(t -> " at " + t).orElse(""));
+    }
+    if (!kept.isEmpty()) {
+      lines.add(
+          isRestart
+              ? "it came back with it up to byte " + kept
+              : "the new master continues it from byte " + kept);
+    }
+    if (!certainty(loss).equals(EXACT)) {
+      lines.add(
+          former.isEmpty()
+              ? "what " + whose + " took in before its end is in no figure"
+              : "writes that " + whose + " took in beyond byte " + former + " are in no figure");
+    }
+    if (!certainty(loss).equals(EXACT) || loss.path("atLeastBytes").asLong() > 0) {
+      window().ifPresent(lines::add);
+    }
+    return lines;
+  }
+
+  private Optional<String> window() {
+    Optional<Instant> from = time("missingFrom");
+    Optional<Instant> until = time("missingUntil");
+    if (from.isEmpty() && until.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "what is missing was acknowledged "
+            + from.map(t -> "after " + t).orElse("at any time")
+            + until.map(t -> " and before " + t).orElse(", until " + whose + "'s end"));
+  }
+
+  private String source() {
+    return switch (text(loss.path("knownFrom"))) {
+      case "last-report" -> "its last report before the end";
+      case "other-replica" -> "a replica that had come further than " + whose + "'s last report";
+      case "report-afterwards" -> "its own report after the promotion";
+      default -> "nowhere";
+    };
+  }
+
+  private Optional<Instant> time(String field) {
+    return Explanation.time(loss.path(field));
+  }
+}

@@ -1,0 +1,138 @@
+package io.sentinelha.cli.query;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.core.engine.TextRule;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Commands that ask a running supervisor, ours or Redis'. */
+public final class QueryCommands {
+
+  private QueryCommands() {}
+
+  @Command(
+      name = "masters",
+      description = {
+        "Lists the masters that a supervisor watches.",
+        "",
+        "Any supervisor of this protocol can be asked, redis-sentinel too. The flags of a master that"
+            + " is well are 'master' alone; s_down: down in this supervisor's eyes; o_down: enough"
+            + " supervisors agree."
+      },
+      exitCodeList = {
+        "0:done",
+        "1:failed; the reason is on standard error",
+        "2:wrong usage of the command line",
+        "4:no supervisor answers at that address",
+        "7:the supervisor wants a password, or another one"
+      },
+      footer = {"  sentinel masters -h 10.0.0.5 -p 26379", "  sentinel masters --json"})
+  public static final class Masters extends ClientCommand {
+
+    @Override
+    public Integer call() {
+      List<Map<String, String>> masters = target.ask("MASTERS").maps();
+      target.print(
+          out(),
+          "MasterList",
+          masters,
+          List.of(
+              "name",
+              "ip",
+              "port",
+              "flags",
+              "num-slaves",
+              "num-other-sentinels",
+              "quorum",
+              "config-epoch"));
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "replicas",
+      description = {
+        "Lists the replicas of a master, as a supervisor knows them.",
+        "",
+        "A slave-priority of 0 means: never to be promoted; lower numbers are preferred."
+      },
+      footer = {"  sentinel replicas mymaster -p 26379"})
+  public static final class Replicas extends ClientCommand {
+
+    @Parameters(paramLabel = "NAME", description = "The master's name.")
+    private String name = "";
+
+    @Override
+    public Integer call() {
+      List<Map<String, String>> replicas = target.ask("REPLICAS", name).maps();
+      target.print(
+          out(),
+          "ReplicaList",
+          replicas,
+          List.of(
+              "name",
+              "flags",
+              "master-link-status",
+              "slave-priority",
+              "slave-repl-offset",
+              "master-host",
+              "master-port"));
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "sentinels",
+      description = {
+        "Lists the other supervisors of a master; the one that is asked is not in the list.",
+        "",
+        "last-hello-message is the time since that supervisor was last heard, in milliseconds."
+      },
+      footer = {"  sentinel sentinels mymaster -p 26379"})
+  public static final class Sentinels extends ClientCommand {
+
+    @Parameters(paramLabel = "NAME", description = "The master's name.")
+    private String name = "";
+
+    @Override
+    public Integer call() {
+      List<Map<String, String>> peers = target.ask("SENTINELS", name).maps();
+      target.print(
+          out(),
+          "SentinelList",
+          peers,
+          List.of("ip", "port", "flags", "last-hello-message", "runid"));
+      return 0;
+    }
+  }
+
+  @Command(
+      name = "master-addr",
+      description = {"Prints where a master is now: address and port, separated by a blank."},
+      footer = {"  $ sentinel master-addr mymaster -p 26379", "  10.0.0.1 6379"})
+  public static final class MasterAddr extends ClientCommand {
+
+    @Parameters(paramLabel = "NAME", description = "The master's name.")
+    private String name = "";
+
+    @Override
+    public Integer call() {
+      List<String> address = target.addressOf(name);
+      Map<String, String> item = new LinkedHashMap<>();
+      item.put("name", name);
+      item.put("ip", address.get(0));
+      item.put("port", address.get(1));
+      PrintWriter out = out();
+      if (target.wantsJson()) {
+        target.print(out, "MasterAddress", List.of(item), List.of());
+      } else {
+        out.println(TextRule.printable(address.get(0)) + " " + address.get(1));
+      }
+      return 0;
+    }
+  }
+}
