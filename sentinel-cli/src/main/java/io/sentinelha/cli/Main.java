@@ -4,13 +4,20 @@ import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.demo.DemoCommand;
 import io.sentinelha.cli.order.ClusterCommand;
 import io.sentinelha.cli.order.DiscoveryCommand;
+import io.sentinelha.cli.order.FailoverCommand;
 import io.sentinelha.cli.order.PauseCommand;
 import io.sentinelha.cli.order.PrestopCommand;
+import io.sentinelha.cli.order.ResetCommand;
 import io.sentinelha.cli.order.ResumeCommand;
+import io.sentinelha.cli.order.SetCommand;
 import io.sentinelha.cli.order.SwitchoverCommand;
+import io.sentinelha.cli.query.CheckQuorumCommand;
+import io.sentinelha.cli.query.DoctorCommand;
+import io.sentinelha.cli.query.EventsCommand;
 import io.sentinelha.cli.query.ExplainCommand;
 import io.sentinelha.cli.query.HistoryCommand;
 import io.sentinelha.cli.query.QueryCommands;
+import io.sentinelha.cli.query.StatusCommand;
 import io.sentinelha.cli.query.WhatIfCommand;
 import java.io.File;
 import java.io.PrintWriter;
@@ -46,7 +53,8 @@ import picocli.CommandLine.ParseResult;
       "2:wrong usage of the command line",
       "3:no master of that name is watched",
       "4:no supervisor answers at that address",
-      "5:a master would not be failed over if it died now (what-if)",
+      "5:a master is down, or would not be failed over (status, doctor, what-if)",
+      "6:something less urgent was found (status, doctor)",
       "7:the supervisor wants a password, or another one",
       "70:the daemon ended itself: it found itself in an impossible state (see its log)",
       "99:the daemon ended because SENTINEL SIMULATE-FAILURE ordered it"
@@ -56,30 +64,38 @@ import picocli.CommandLine.ParseResult;
       "  sentinel demo                          see a failover happen, from nothing",
       "  sentinel check-config sentinel.conf    what is wrong with a file, and where",
       "  sentinel sentinel.conf                 run a supervisor with that file",
-      "  sentinel masters -p 26379              what does that supervisor watch?",
+      "  sentinel status -p 26379               is all well, and if not, what now?",
+      "  sentinel switchover mymaster           change the master without losing a write",
       "  sentinel master-addr mymaster          where is this master now?",
       "  sentinel explain --master mymaster     what happened in its last failover, and why?",
       "  sentinel what-if                       what would happen if a master died now?"
     },
     subcommands = {
       RunCommand.class,
-      CheckConfigCommand.class,
-      ReplayCommand.class,
-      ServerCommand.class,
       DemoCommand.class,
+      StatusCommand.class,
+      DoctorCommand.class,
+      WhatIfCommand.class,
+      HistoryCommand.class,
+      ExplainCommand.class,
+      EventsCommand.class,
       SwitchoverCommand.class,
+      FailoverCommand.class,
       PrestopCommand.class,
       PauseCommand.class,
       ResumeCommand.class,
+      SetCommand.class,
+      ResetCommand.class,
+      CheckQuorumCommand.class,
       QueryCommands.Masters.class,
       QueryCommands.Replicas.class,
       QueryCommands.Sentinels.class,
       QueryCommands.MasterAddr.class,
-      HistoryCommand.class,
-      ExplainCommand.class,
-      WhatIfCommand.class,
       ClusterCommand.class,
       DiscoveryCommand.class,
+      CheckConfigCommand.class,
+      ReplayCommand.class,
+      ServerCommand.class,
       CommandLine.HelpCommand.class
     })
 final class Main implements Runnable {
@@ -119,31 +135,31 @@ final class Main implements Runnable {
 
   private static int run(List<String> args, Consumer<CommandLine> output) {
     List<String> words = withRun(args);
-    Optional<CommandLine> daemon = daemon(words);
-    CommandLine line = daemon.orElseGet(() -> new CommandLine(new Main()));
+    Optional<CommandLine> alone = alone(words);
+    CommandLine line = alone.orElseGet(Main::allCommands);
     line.setExecutionExceptionHandler(Main::explain).setCaseInsensitiveEnumValuesAllowed(true);
     output.accept(line);
-    List<String> rest = daemon.isPresent() ? words.subList(1, words.size()) : words;
+    List<String> rest = alone.isPresent() ? words.subList(1, words.size()) : words;
     return line.execute(rest.toArray(String[]::new));
   }
 
+  static CommandLine allCommands() {
+    return new CommandLine(new Main());
+  }
+
   /**
-   * A daemon by itself: making the commands that it is not would take longer than the rest of its
-   * start.
+   * The named command by itself: making all the others would take longer than most commands run.
    */
-  private static Optional<CommandLine> daemon(List<String> words) {
+  private static Optional<CommandLine> alone(List<String> words) {
     String name = words.isEmpty() ? "" : words.get(0);
-    Optional<CommandLine> line =
-        switch (name) {
-          case RUN -> Optional.of(new CommandLine(new RunCommand()));
-          case SERVER -> Optional.of(new CommandLine(new ServerCommand()));
-          default -> Optional.empty();
-        };
-    return line.map(
-        made ->
-            made.setCommandName("sentinel " + name)
-                .setStopAtPositional(true)
-                .setUnmatchedOptionsArePositionalParams(name.equals(SERVER)));
+    return command(name)
+        .filter(type -> type != CommandLine.HelpCommand.class)
+        .map(
+            type ->
+                new CommandLine(type)
+                    .setCommandName("sentinel " + name)
+                    .setStopAtPositional(isDaemon(words))
+                    .setUnmatchedOptionsArePositionalParams(name.equals(SERVER)));
   }
 
   /**
@@ -166,13 +182,13 @@ final class Main implements Runnable {
     }
     return word.indexOf('/') >= 0
         || word.indexOf('.') >= 0
-        || (!isCommand(word) && (args.contains("--sentinel") || new File(word).exists()));
+        || (command(word).isEmpty() && (args.contains("--sentinel") || new File(word).exists()));
   }
 
-  /** Tells it without making the command. */
-  private static boolean isCommand(String word) {
+  private static Optional<Class<?>> command(String word) {
     return Arrays.stream(Main.class.getAnnotation(Command.class).subcommands())
-        .anyMatch(command -> command.getAnnotation(Command.class).name().equals(word));
+        .filter(command -> command.getAnnotation(Command.class).name().equals(word))
+        .findFirst();
   }
 
   private static boolean isOfRun(String word) {

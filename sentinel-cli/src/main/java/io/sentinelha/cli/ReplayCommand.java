@@ -111,7 +111,14 @@ final class ReplayCommand implements Callable<Integer> {
       if (report.dropped() > 0) {
         out.println(report.dropped() + " events were not recorded");
       }
-      out.println(report.isFaithful() ? "the same as then" : "NOT the same as then");
+      if (report.difference().isPresent()) {
+        out.println("NOT the same as then");
+      } else {
+        out.println(
+            report.isFaithful()
+                ? "the same as then"
+                : "no step differed, but a part could not be read");
+      }
       out.flush();
       report.problems().forEach(problem -> err.println("error: " + problem));
       report.difference().ifPresent(d -> err.println("first difference: " + d));

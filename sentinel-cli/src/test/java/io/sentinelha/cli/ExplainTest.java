@@ -51,7 +51,8 @@ final class ExplainTest {
       """;
 
   private static Outcome explain(FakeSupervisor whom, String... more) {
-    List<String> words = new java.util.ArrayList<>(List.of("explain", "--port", whom.port()));
+    List<String> words =
+        new java.util.ArrayList<>(List.of("explain", "--details", "--port", whom.port()));
     words.addAll(List.of(more));
     return Outcome.of(words.toArray(String[]::new));
   }
@@ -241,6 +242,45 @@ final class ExplainTest {
       assertThat(explain(leader).out())
           .contains("hears from the former master 10.0.0.1:6379")
           .doesNotContain("again");
+    }
+  }
+
+  @Test
+  void aLongCrisisFitsOnOneScreenUnlessDetailsAreAskedFor() throws Exception {
+    String flap = "{\"at\":\"2026-01-02T03:04:06.002Z\",\"what\":\"agreed\"},";
+    String account = LEADER.replace("\"timeline\":[", "\"timeline\":[" + flap.repeat(70));
+    try (FakeSupervisor leader = telling(account, List.of())) {
+      String text = Outcome.of("explain", "--port", leader.port()).out();
+
+      assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
+      assertThat(text).contains("finds the master down", "tells everybody", "--details");
+      assertThat(explain(leader).out().lines()).hasSizeGreaterThan(70);
+    }
+  }
+
+  @Test
+  void aLeaderThatDiedAfterThePromotionIsKnownByItsVotes() throws Exception {
+    String account =
+        LEADER
+            .replace("\"switched\"", "\"aborted\"")
+            .replace("\"leader\":\"AAAA\"", "\"leader\":null")
+            .replace("\"saved\",\"subject\":\"\"", "\"claims-role\",\"subject\":\"10.0.0.2:6379\"");
+    try (FakeSupervisor witness = telling(account, List.of())) {
+      assertThat(explain(witness).out())
+          .startsWith("orders: 10.0.0.2:6379 was promoted, but")
+          .contains("with 2 of 3 votes");
+    }
+  }
+
+  @Test
+  void aVoteThatCouldNotBeSavedSaysWhy() throws Exception {
+    String account =
+        LEADER
+            .replace("\"candidate\",\"subject\"", "\"not-saved\",\"subject\"")
+            .replace("epoch 7", "No space left on device");
+    try (FakeSupervisor witness = telling(account, List.of())) {
+      assertThat(explain(witness).out())
+          .contains("no vote: could not save (No space left on device)");
     }
   }
 }

@@ -38,7 +38,7 @@ final class ExplainedFailoverTest {
       group.primary().kill();
       int promoted = group.awaitSwitch(PATIENCE_MILLIS);
       ServerProcess leader = awaitLeader(group);
-      String text = String.join("\n", lines(leader, "explain"));
+      String text = String.join("\n", lines(leader, "explain", "--details"));
 
       assertThat(text)
           .startsWith(

@@ -113,7 +113,8 @@ final class LossAccountTest {
   }
 
   private List<String> explain(ServerProcess supervisor) throws Exception {
-    return Cli.run(folder, "explain", "--port", Integer.toString(supervisor.port)).out();
+    return Cli.run(folder, "explain", "--details", "--port", Integer.toString(supervisor.port))
+        .out();
   }
 
   @Test

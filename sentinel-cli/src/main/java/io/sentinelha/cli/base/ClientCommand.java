@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,5 +38,15 @@ public abstract class ClientCommand implements Callable<Integer> {
     } else {
       out().println(TextRule.visible(line));
     }
+  }
+
+  /** On a terminal, unless NO_COLOR is set. */
+  protected final boolean hasColours() {
+    return CommandLine.Help.Ansi.AUTO.enabled();
+  }
+
+  /** Flushes, and tells whether the reader of a pipe has gone. */
+  protected final boolean isUnread() {
+    return out().checkError() || System.out.checkError();
   }
 }

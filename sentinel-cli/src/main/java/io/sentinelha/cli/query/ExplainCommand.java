@@ -1,8 +1,5 @@
 package io.sentinelha.cli.query;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Refusal;
@@ -53,7 +50,9 @@ public final class ExplainCommand extends ClientCommand {
       description = "As 'sentinel history' lists it, or the epoch in it (the last failover).")
   private Optional<String> failover = Optional.empty();
 
-  private final ObjectMapper mapper = new ObjectMapper();
+  @Option(names = "--details", description = "Everything, not only what fits on a screen.")
+  private boolean details;
+
   private final List<Witness> witnesses = new ArrayList<>();
   private final Map<String, String> silent = new LinkedHashMap<>();
 
@@ -64,6 +63,18 @@ public final class ExplainCommand extends ClientCommand {
     List<Target> others = target.peers(name);
     Optional<String> id = failover.or(() -> witnesses.stream().findFirst().map(Witness::id));
     others.forEach(other -> hearPatiently(other, name, id));
+    Outages outages = Outages.at(target, Optional.of(name));
+    if (!target.wantsJson()) {
+      outages.print(out(), hasColours());
+      outages.printTimelines(new VisibleWriter(out()));
+    }
+    if (witnesses.isEmpty() && failover.isEmpty() && !outages.masters().isEmpty()) {
+      tell(
+          "No failover has been tried.",
+          "FailoverExplanation",
+          Map.of("accounts", List.of(), "outages", outages.masters()));
+      return 0;
+    }
     Explanation explanation = explain(name);
     if (target.wantsJson()) {
       Map<String, Object> document = new LinkedHashMap<>();
@@ -72,9 +83,10 @@ public final class ExplainCommand extends ClientCommand {
       document.put("id", explanation.id());
       document.put("accounts", explanation.witnesses().stream().map(Witness::account).toList());
       document.put("silent", silent);
+      document.put("outages", outages.masters());
       Output.json(out(), document);
     } else {
-      ExplanationText.print(new VisibleWriter(out()), explanation);
+      ExplanationText.print(new VisibleWriter(out()), explanation, details);
     }
     return 0;
   }
@@ -99,12 +111,7 @@ public final class ExplainCommand extends ClientCommand {
       silent.put(address, "remembers nothing of it");
       return;
     }
-    try {
-      JsonNode json = mapper.readTree(account);
-      witnesses.add(new Witness(address, json));
-    } catch (JsonProcessingException e) {
-      silent.put(address, "told something that makes no sense");
-    }
+    witnesses.add(new Witness(address, Json.tree(account, address)));
   }
 
   private void hearPatiently(Target whom, String name, Optional<String> id) {

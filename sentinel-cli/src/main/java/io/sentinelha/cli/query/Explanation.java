@@ -3,11 +3,13 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What several supervisors tell of one attempt, put together.
@@ -19,6 +21,22 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
 
   /** Who knows most comes first. */
   private static final List<String> STANDINGS = List.of("leader", "candidate", "voter", "observer");
+
+  private static final Set<String> MILESTONES =
+      Set.of(
+          "down",
+          "agreed",
+          "held-back",
+          "voted",
+          "elected",
+          "promoted",
+          "claims-role",
+          "setting-changed",
+          "saved",
+          "switched",
+          "aborted",
+          "restarted");
+  private static final int MOST_MILESTONES = 10;
 
   Explanation {
     witnesses = List.copyOf(witnesses);
@@ -42,7 +60,12 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
   }
 
   /** One line of the common timeline. */
-  record Line(Witness witness, Instant at, JsonNode moment) {}
+  record Line(Witness witness, Instant at, JsonNode moment) {
+
+    String what() {
+      return moment.path("what").asText();
+    }
+  }
 
   /** A value as text; empty when it is unknown. */
   static String text(JsonNode value) {
@@ -95,6 +118,69 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     }
     lines.sort(Comparator.comparing(Line::at));
     return lines;
+  }
+
+  /** The first and the last of the main witness's important moments. */
+  List<Line> milestones() {
+    Witness main = main();
+    List<Line> lines =
+        new ArrayList<>(
+            timeline().stream()
+                .filter(
+                    line ->
+                        line.witness.address.equals(main.address)
+                            && MILESTONES.contains(line.what()))
+                .toList());
+    if (lines.size() > MOST_MILESTONES) {
+      lines.subList(1, lines.size() - MOST_MILESTONES + 1).clear();
+    }
+    return lines;
+  }
+
+  /** Whom a witness names; if the leader died before it could tell, whom enough voted for. */
+  Optional<String> leader() {
+    List<String> candidates =
+        votes().values().stream()
+            .filter(vote -> isGiven(vote) && whyUnsaved(text(vote.path("voter"))).isEmpty())
+            .map(vote -> text(vote.path("candidate")))
+            .toList();
+    int needed = main().account().path("votesNeeded").asInt();
+    return witnesses.stream()
+        .map(w -> w.text("leader"))
+        .filter(id -> !id.isEmpty())
+        .findFirst()
+        .or(
+            () ->
+                candidates.stream()
+                    .filter(id -> Collections.frequency(candidates, id) >= needed)
+                    .findFirst());
+  }
+
+  /** A replica that became a master in an attempt that nobody saw succeed. */
+  Optional<String> promotedAllTheSame() {
+    return timeline().stream()
+        .filter(line -> line.what().equals("claims-role"))
+        .map(line -> text(line.moment.path("subject")))
+        .findFirst();
+  }
+
+  /**
+   * Why a voter could not save its vote; empty if another heard that vote, so that it was saved.
+   */
+  Optional<String> whyUnsaved(String voter) {
+    boolean wasHeard =
+        witnesses.stream()
+            .filter(w -> !w.text("supervisor").equals(voter))
+            .flatMap(w -> w.account.path("votes").valueStream())
+            .anyMatch(vote -> isGiven(vote) && text(vote.path("voter")).equals(voter));
+    return timeline().stream()
+        .filter(
+            line ->
+                !wasHeard
+                    && line.what().equals("not-saved")
+                    && text(line.moment.path("subject")).equals(voter))
+        .map(line -> text(line.moment.path("details")))
+        .findFirst();
   }
 
   /** Each voter's vote: as the main witness saw it, unless others know of one that it missed. */

@@ -49,15 +49,26 @@ final class ExplanationText {
     return phases;
   }
 
-  static void print(PrintWriter out, Explanation explanation) {
+  /** Without details it fits on a screen. */
+  static void print(PrintWriter out, Explanation explanation, boolean hasDetails) {
     ExplanationText text = new ExplanationText(out, explanation);
     text.headline();
-    text.timeline();
-    text.votes();
+    text.timeline(hasDetails ? explanation.timeline() : explanation.milestones());
+    if (hasDetails || !text.hasLoss()) {
+      text.votes();
+    }
     text.candidates();
-    text.durations();
-    text.losses();
-    text.sources();
+    if (hasDetails) {
+      text.durations();
+      text.losses();
+      text.sources();
+    } else {
+      out.println();
+      explanation
+          .silent()
+          .forEach((address, why) -> out.println(address + " told nothing: " + why));
+      out.println("--details adds every supervisor's steps, the votes, durations and losses.");
+    }
     out.flush();
   }
 
@@ -76,7 +87,15 @@ final class ExplanationText {
                   + " to "
                   + end.text("to")
                   + took());
-      case "aborted" -> out.println(name + " was NOT failed over: " + named(reason));
+      case "aborted" ->
+          out.println(
+              name
+                  + all.promotedAllTheSame()
+                      .map(
+                          replica ->
+                              ": " + replica + " was promoted, but the failover was not finished: ")
+                      .orElse(" was NOT failed over: ")
+                  + named(reason));
       case "interrupted" -> out.println(name + ": the failover was not seen to its end: " + reason);
       case STAYED ->
           out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
@@ -108,7 +127,7 @@ final class ExplanationText {
   private String cause() {
     String details =
         all.timeline().stream()
-            .filter(l -> isMain(l) && what(l).equals("down"))
+            .filter(l -> isMain(l) && l.what().equals("down"))
             .map(l -> text(l.moment().path("details")))
             .findFirst()
             .orElse("");
@@ -122,12 +141,11 @@ final class ExplanationText {
   }
 
   private String leader() {
-    Optional<String> id =
-        all.witnesses().stream().map(w -> w.text("leader")).filter(l -> !l.isEmpty()).findFirst();
+    Optional<String> id = all.leader();
     if (id.isEmpty()) {
       return "";
     }
-    if (main.text("cause").equals("ordered")) {
+    if (isWithoutElection()) {
       return named(id.get()) + ", by order, without an election";
     }
     long count =
@@ -144,6 +162,12 @@ final class ExplanationText {
         + " needed)";
   }
 
+  /** A switchover is ordered too, but has its votes. */
+  private boolean isWithoutElection() {
+    return main.text("cause").equals("ordered")
+        && all.votes().values().stream().allMatch(vote -> !vote.path("askedAt").isTextual());
+  }
+
   private Optional<String> chosen() {
     for (JsonNode candidate : main.account().path("candidates")) {
       if (text(candidate.path("judgement")).equals("chosen")) {
@@ -155,15 +179,14 @@ final class ExplanationText {
 
   // The sections.
 
-  private void timeline() {
+  private void timeline(List<Line> lines) {
     out.println();
     out.println(
         "TIMELINE, from "
             + (all.startsWithSignOfLife()
                 ? "the last sign of life that " + main.address() + " saw"
                 : "the first thing that " + main.address() + " tells"));
-    List<Line> lines = all.timeline();
-    boolean several = all.witnesses().size() > 1;
+    boolean several = !lines.stream().allMatch(this::isMain);
     int width = all.witnesses().stream().mapToInt(w -> w.address().length()).max().orElse(0);
     for (Line line : lines) {
       String mark = isMain(line) ? " " : "~";
@@ -173,7 +196,7 @@ final class ExplanationText {
               + String.format(Locale.ROOT, "%+10.3f s  ", relative(line.at()) / 1000.0)
               + pad(line.witness().address(), width)
               + "  "
-              + words(line));
+              + MomentText.of(line.moment(), names));
     }
     if (several) {
       out.println("  ~ by another clock than " + main.address() + "'s: the order may be wrong by");
@@ -185,44 +208,8 @@ final class ExplanationText {
     }
   }
 
-  private String words(Line line) {
-    String subject = named(text(line.moment().path("subject")));
-    String details = named(text(line.moment().path("details")));
-    String behind = details.isEmpty() ? "" : ": " + details;
-    return switch (what(line)) {
-      case "down" -> "finds the master down" + behind;
-      case "up-again" -> "finds that the master answers again";
-      case "peer-says-down" -> "hears from " + subject + " that it finds the master down";
-      case "peer-says-up" -> "hears from " + subject + " that it does not find the master down";
-      case "agreed" -> "counts enough that find the master down" + behind;
-      case "not-agreed" -> "counts too few that find the master down";
-      case "held-back" -> "would stand for election, but must not yet" + behind;
-      case "candidate" -> "stands for election" + behind;
-      case "new-epoch" -> "stands anew" + behind;
-      case "voted" -> "votes for " + subject + behind;
-      case "elected" -> "leads the failover" + behind;
-      case "lost" -> "sees that " + subject + " is elected" + behind;
-      case "selected" -> "chooses " + subject;
-      case "promotion-sent" -> "orders " + subject + " to become the master" + behind;
-      case "promotion-refused" -> subject + " does not carry that out as one transaction" + behind;
-      case "promoted" -> "sees that " + subject + " is the master now";
-      case "saved" -> "has the new configuration on disk and tells everybody";
-      case "former-told" -> "orders the former master " + subject + " to follow";
-      case "replica-told" -> "orders replica " + subject + " to follow the new master";
-      case "replica-follows" -> "sees that replica " + subject + " follows the new master";
-      case "replica-linked" -> "sees that replica " + subject + " is in sync";
-      case "replica-timed-out" -> "waits no longer for replica " + subject;
-      case "time-is-up" -> "has no more time" + behind;
-      case "switched" -> "names " + subject + " as the master" + behind;
-      case "aborted" -> "gives up" + behind;
-      case "restarted" -> "sees that the master was restarted" + behind;
-      case "former-is-back" -> "hears from the former master " + subject + behind;
-      default -> what(line) + " " + subject + behind;
-    };
-  }
-
   private void votes() {
-    if (all.votes().isEmpty() || main.text("cause").equals("ordered")) {
+    if (all.votes().isEmpty() || isWithoutElection()) {
       return;
     }
     out.println();
@@ -248,6 +235,10 @@ final class ExplanationText {
     String times =
         asked.isEmpty() || answered.isEmpty() ? asked + answered : asked + ", " + answered;
     String behind = times.isEmpty() ? "" : " (" + times + ")";
+    Optional<String> unsaved = all.whyUnsaved(voter);
+    if (unsaved.isPresent()) {
+      return "no vote: could not save (" + unsaved.get() + ")";
+    }
     return switch (text(vote.path("state"))) {
       case "given" -> "for " + whom + behind;
       case "refused" -> "no vote: it answered without one for this epoch" + behind;
@@ -329,17 +320,8 @@ final class ExplanationText {
     return line.witness().address().equals(main.address());
   }
 
-  private static String what(Line line) {
-    return text(line.moment().path("what"));
-  }
-
-  /** The same text with addresses in the place of ids. */
   private String named(String text) {
-    String named = text;
-    for (Map.Entry<String, String> name : names.entrySet()) {
-      named = named.replace(name.getKey(), name.getValue());
-    }
-    return named;
+    return MomentText.named(text, names);
   }
 
   private long relative(Instant at) {

@@ -66,6 +66,9 @@ public final class HistoryCommand extends ClientCommand {
     }
     List<Map<String, String>> all = newestFirst(told);
     PrintWriter out = out();
+    if (!target.wantsJson()) {
+      Outages.at(target, master).print(out, hasColours());
+    }
     if (all.isEmpty() && !target.wantsJson()) {
       out.println("nothing remembered");
     } else {

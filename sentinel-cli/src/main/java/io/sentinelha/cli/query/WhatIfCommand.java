@@ -56,6 +56,7 @@ public final class WhatIfCommand extends ClientCommand {
     if (target.wantsJson()) {
       Output.json(out, "ForecastList", forecasts);
     } else {
+      Outages.at(target, name).print(out, hasColours());
       PrintWriter visible = new VisibleWriter(out);
       forecasts.forEach(forecast -> print(visible, forecast));
     }

@@ -1,0 +1,60 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.resp.client.RespClient;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A failover on one supervisor's word. */
+@Command(
+    name = "failover",
+    description = {
+      "Promotes a replica now, without asking the other supervisors.",
+      "",
+      "For a master that is down and is not replaced by itself. Writes that no replica has can be"
+          + " lost; for a healthy master use 'sentinel switchover'. On a terminal it asks first."
+    },
+    footer = "  sentinel failover mymaster --yes")
+public final class FailoverCommand extends ClientCommand {
+
+  private static final Duration LOOK = Duration.ofMillis(20);
+
+  @Parameters(paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Option(names = "--yes", description = "Do not ask.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    Handover handover = new Handover(target, name, out());
+    handover.propose("The best replica takes over, even if it lacks writes", yes);
+    handover.carryOut(
+        "Failover",
+        () -> {
+          target.ask("FAILOVER", name);
+          awaitEnd(handover);
+        });
+    return 0;
+  }
+
+  /** The supervisor gives up by itself, after its failover-timeout. */
+  private void awaitEnd(Handover handover) {
+    do {
+      LockSupport.parkNanos(LOOK.toNanos());
+    } while (!handover.hasMoved() && isUnderWay());
+    if (!handover.hasMoved()) {
+      throw new Refusal(Refusal.FAILED, "the failover was given up; 'sentinel explain' says why");
+    }
+  }
+
+  private boolean isUnderWay() {
+    return RespClient.toMap(target.ask("MASTER", name).value())
+        .getOrDefault("flags", "")
+        .contains("failover_in_progress");
+  }
+}

@@ -1,0 +1,76 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.Target;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** SENTINEL SET, on one supervisor or on all. */
+@Command(
+    name = "set",
+    description = {
+      "Changes settings of a master while it is watched, and saves them.",
+      "",
+      "Each supervisor has its own settings, so you usually want --all."
+    },
+    footer = {
+      "  sentinel set --all mymaster quorum 2",
+      "  sentinel set --all mymaster down-after-milliseconds 2000 parallel-syncs 2"
+    })
+public final class SetCommand extends ClientCommand {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final String OK = "OK";
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "2..*",
+      paramLabel = "SETTING VALUE...",
+      hideParamSyntax = true,
+      description = "As SENTINEL SET takes them.")
+  private List<String> settings = new ArrayList<>();
+
+  @Option(names = "--all", description = "On every supervisor of that master.")
+  private boolean all;
+
+  @Override
+  public Integer call() {
+    List<String> order = Stream.concat(Stream.of("SET", name), settings.stream()).toList();
+    List<Target> peers = all ? target.peers(name) : List.of();
+    Map<String, String> answers = new LinkedHashMap<>();
+    // What the first one refuses is not tried on the others.
+    answers.put(target.address(), target.ask(PATIENCE, order).text());
+    peers.forEach(peer -> answers.put(peer.address(), answer(peer, order)));
+    target.print(
+        out(),
+        "SetList",
+        answers.entrySet().stream()
+            .map(a -> Map.of("supervisor", a.getKey(), "answer", a.getValue()))
+            .toList(),
+        List.of("supervisor", "answer"));
+    if (!answers.values().stream().allMatch(OK::equals)) {
+      throw new Refusal(
+          Refusal.FAILED, "not every supervisor has the change: repeat it when all are back");
+    }
+    return 0;
+  }
+
+  private static String answer(Target peer, List<String> order) {
+    try {
+      return peer.ask(PATIENCE, order).text();
+    } catch (Refusal e) {
+      return e.text();
+    }
+  }
+}

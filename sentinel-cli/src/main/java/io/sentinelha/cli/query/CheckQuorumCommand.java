@@ -1,0 +1,24 @@
+package io.sentinelha.cli.query;
+
+import io.sentinelha.cli.base.ClientCommand;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** SENTINEL CKQUORUM. */
+@Command(
+    name = "ckquorum",
+    description = "Checks that enough supervisors are there for a failover; fails if not.",
+    footer = "  sentinel ckquorum mymaster")
+public final class CheckQuorumCommand extends ClientCommand {
+
+  @Parameters(paramLabel = "NAME", description = "The master's name.")
+  private String name = "";
+
+  @Override
+  public Integer call() {
+    String answer = target.ask("CKQUORUM", name).text();
+    tell(answer, "QuorumCheck", Map.of("name", name, "answer", answer));
+    return 0;
+  }
+}

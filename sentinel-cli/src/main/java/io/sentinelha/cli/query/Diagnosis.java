@@ -1,0 +1,130 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.query.Survey.Sight;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Merges what each supervisor finds, and adds what only shows when they are compared. */
+final class Diagnosis {
+
+  private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
+  private static final int CRITICAL_STATUS = 5;
+  private static final int WARNING_STATUS = 6;
+
+  private final List<Problem> found = new ArrayList<>();
+
+  private Diagnosis() {}
+
+  /** The worst first. */
+  static List<Problem> of(Survey survey) {
+    Diagnosis diagnosis = new Diagnosis();
+    survey
+        .sights()
+        .forEach(
+            (name, sights) -> {
+              diagnosis.merge(name, sights);
+              diagnosis.compare(name, sights);
+            });
+    survey.reports().forEach(diagnosis::supervisor);
+    survey
+        .silent()
+        .forEach(
+            (address, why) ->
+                diagnosis.found.add(
+                    new Problem(
+                        Problem.ADVICE,
+                        "not-asked",
+                        "",
+                        "supervisor " + address + " was not checked: " + why.text(),
+                        null,
+                        "check it from its own machine")));
+    return diagnosis.found.stream().sorted(Problem.WORST_FIRST).toList();
+  }
+
+  static int exitStatus(List<Problem> problems) {
+    if (problems.isEmpty()) {
+      return 0;
+    }
+    return problems.get(0).severity().equals(Problem.CRITICAL) ? CRITICAL_STATUS : WARNING_STATUS;
+  }
+
+  private void merge(String name, List<Sight> sights) {
+    Map<String, Map<String, JsonNode>> alike = new LinkedHashMap<>();
+    for (Sight sight : sights) {
+      for (JsonNode finding : sight.master().path("findings")) {
+        String key = finding.path("code").asText() + " " + finding.path("subject").asText();
+        alike.computeIfAbsent(key, k -> new LinkedHashMap<>()).put(sight.supervisor(), finding);
+      }
+    }
+    for (Map<String, JsonNode> told : alike.values()) {
+      Problem problem = Problem.of(name, told.values().iterator().next());
+      found.add(
+          told.size() == sights.size()
+              ? problem
+              : problem.behind("as seen by " + String.join(" and ", told.keySet()) + " only: "));
+    }
+  }
+
+  private void compare(String name, List<Sight> sights) {
+    difference(sights, "/address")
+        .ifPresent(
+            text ->
+                found.add(
+                    new Problem(
+                        Problem.CRITICAL,
+                        "disagreement",
+                        name,
+                        "the supervisors name different masters: " + text,
+                        null,
+                        "if this lasts, check the network between the supervisors")));
+    for (Map.Entry<String, JsonNode> setting :
+        sights.get(0).master().path("settings").properties()) {
+      String key = setting.getKey();
+      difference(sights, "/settings/" + key)
+          .ifPresent(
+              text ->
+                  found.add(
+                      new Problem(
+                          Problem.ADVICE,
+                          "settings-differ",
+                          name,
+                          key + " differs: " + text,
+                          null,
+                          "sentinel set --all " + name + " " + key + " VALUE")));
+    }
+  }
+
+  private static Optional<String> difference(List<Sight> sights, String field) {
+    return sights.stream().map(s -> s.master().at(field)).distinct().count() == 1
+        ? Optional.empty()
+        : Optional.of(
+            sights.stream()
+                .map(s -> s.supervisor() + " has " + s.master().at(field).asText())
+                .collect(Collectors.joining(", ")));
+  }
+
+  private void supervisor(Report report) {
+    String who = "supervisor " + report.address() + " ";
+    report
+        .status()
+        .path("findings")
+        .forEach(finding -> found.add(Problem.of("", finding).behind(who)));
+    long ahead = report.clockAheadMillis();
+    if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
+      String gap = Problem.duration(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
+      found.add(
+          new Problem(
+              Problem.ADVICE,
+              "clock",
+              "",
+              who + "has a clock " + gap + " this machine's, so time lines mislead",
+              null,
+              "run NTP on both"));
+    }
+  }
+}

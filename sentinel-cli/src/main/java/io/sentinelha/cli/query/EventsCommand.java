@@ -1,0 +1,94 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.Session;
+import io.sentinelha.core.engine.TextRule;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Prints what a supervisor announces. */
+@Command(
+    name = "events",
+    description = {
+      "Waits for a supervisor's next event and prints it; with --follow, all of them.",
+      "",
+      "Times are UTC. With --json each event is one line. For the past see 'sentinel history'."
+    },
+    footer = {"  sentinel events --follow", "  sentinel events --follow --master mymaster --json"})
+public final class EventsCommand extends ClientCommand {
+
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Go on until interrupted, also through restarts of the supervisor.")
+  private boolean follow;
+
+  @Option(
+      names = {"-m", "--master"},
+      paramLabel = "NAME",
+      description = "Only of this master (all).")
+  private Optional<String> master = Optional.empty();
+
+  @Override
+  public Integer call() {
+    master.ifPresent(target::addressOf);
+    PrintWriter err = spec.commandLine().getErr();
+    boolean wasConnected = false;
+    boolean isLossTold = false;
+    while (true) {
+      try (Session session = target.open()) {
+        session.subscribe();
+        err.println("waiting for events of " + target.address());
+        wasConnected = true;
+        isLossTold = false;
+        relay(session);
+        return 0;
+      } catch (Refusal e) {
+        if (!follow || !wasConnected || e.status() != Refusal.UNREACHABLE) {
+          throw e;
+        }
+        if (!isLossTold) {
+          err.println("lost " + target.address() + "; events are missed until it is back");
+        }
+        isLossTold = true;
+        LockSupport.parkNanos(RETRY.toNanos());
+      }
+    }
+  }
+
+  private void relay(Session session) {
+    while (true) {
+      Session.Event event = session.nextEvent();
+      if (master.map(event::concerns).orElse(true)) {
+        out().println(line(event));
+        if (!follow || isUnread()) {
+          return;
+        }
+      }
+    }
+  }
+
+  private String line(Session.Event event) {
+    String time = TIME.format(Instant.now());
+    return target.wantsJson()
+        ? JsonNodeFactory.instance
+            .objectNode()
+            .put("time", time)
+            .put("event", event.name())
+            .put("details", event.details())
+            .toString()
+        : TextRule.visible(time + " " + event.name() + " " + event.details());
+  }
+}

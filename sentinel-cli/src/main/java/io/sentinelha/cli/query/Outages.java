@@ -1,0 +1,67 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.Target;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The masters that are down now. Commands about the past or about what might happen say this first.
+ *
+ * @param masters as the status document has them
+ */
+record Outages(List<JsonNode> masters) {
+
+  /** None where the supervisor does not tell, so that the command itself still works. */
+  static Outages at(Target target, Optional<String> name) {
+    try {
+      boolean isAnyDown =
+          target.ask("MASTERS").maps().stream()
+              .anyMatch(m -> m.getOrDefault("flags", "").contains("s_down"));
+      return new Outages(
+          isAnyDown
+              ? Report.of(target, name).masters().stream()
+                  .filter(m -> !m.path("state").asText().equals("ok"))
+                  .toList()
+              : List.of());
+    } catch (Refusal e) {
+      return new Outages(List.of());
+    }
+  }
+
+  List<Problem> problems() {
+    return masters.stream()
+        .map(m -> Problem.of(m.path("name").asText(), m.path("findings").path(0)))
+        .sorted(Problem.WORST_FIRST)
+        .toList();
+  }
+
+  void print(PrintWriter out, boolean hasColours) {
+    if (!masters.isEmpty()) {
+      new StatusText(out, hasColours).problems(problems(), "");
+      out.println();
+    }
+  }
+
+  /** What the supervisor has seen since it found each down. */
+  void printTimelines(PrintWriter out) {
+    for (JsonNode master : masters) {
+      Map<String, String> names = new HashMap<>();
+      master
+          .path("supervisors")
+          .forEach(peer -> names.put(peer.path("id").asText(), peer.path("address").asText()));
+      out.println("SO FAR, the supervisor that was asked");
+      for (JsonNode moment : master.path("outage")) {
+        out.println(
+            String.format(
+                "  %7s ago  %s",
+                Problem.duration(moment.path("agoMillis").asLong()), MomentText.of(moment, names)));
+      }
+      out.println();
+    }
+  }
+}

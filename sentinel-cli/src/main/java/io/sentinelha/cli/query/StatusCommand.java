@@ -1,0 +1,88 @@
+package io.sentinelha.cli.query;
+
+import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Output;
+import io.sentinelha.cli.base.Refusal;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The first command to type when something is wrong. */
+@Command(
+    name = "status",
+    description = {
+      "Shows the whole group as all its supervisors see it: what is wrong, since when, what to do.",
+      "",
+      "Uses colours on a terminal, unless NO_COLOR is set."
+    },
+    exitCodeList = {
+      "0:all is well",
+      "1:failed; the reason is on standard error",
+      "2:wrong usage of the command line",
+      "3:no master of that name is watched",
+      "4:no supervisor answers at that address",
+      "5:critical: writes fail, or no failover would happen",
+      "6:something has failed, and the group copes",
+      "7:the supervisor wants a password, or another one"
+    },
+    footer = {"  sentinel status", "  sentinel status mymaster -h 10.0.0.11 --watch"})
+public final class StatusCommand extends ClientCommand {
+
+  private static final Duration REFRESH = Duration.ofSeconds(1);
+  private static final String CLEAR_SCREEN = "\033[H\033[2J";
+
+  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (all).")
+  private Optional<String> master = Optional.empty();
+
+  @Option(
+      names = {"-w", "--watch"},
+      description = "Show it again every second, until interrupted.")
+  private boolean watch;
+
+  @Override
+  public Integer call() {
+    int status = show(out());
+    while (watch && !isUnread()) {
+      LockSupport.parkNanos(REFRESH.toNanos());
+      StringWriter screen = new StringWriter();
+      try {
+        status = show(new PrintWriter(screen));
+      } catch (Refusal e) {
+        screen.write(target.wantsJson() ? "" : e.text() + "\n");
+      }
+      out().print((hasColours() && !target.wantsJson() ? CLEAR_SCREEN : "\n") + screen);
+    }
+    return status;
+  }
+
+  private int show(PrintWriter out) {
+    Survey survey = Survey.of(target, master);
+    List<Problem> problems =
+        Diagnosis.of(survey).stream().filter(p -> !p.severity().equals(Problem.ADVICE)).toList();
+    if (target.wantsJson()) {
+      Map<String, String> silent = new TreeMap<>();
+      survey.silent().forEach((address, why) -> silent.put(address, why.text()));
+      Output.json(
+          out,
+          "GroupStatus",
+          Map.of("findings", problems, "supervisors", survey.reports(), "silent", silent));
+    } else {
+      StatusText text = new StatusText(out, hasColours());
+      text.problems(
+          problems,
+          survey.reports().get(0).masters().isEmpty()
+              ? "no master is watched"
+              : "every master is up and could be failed over");
+      text.groups(survey, problems);
+    }
+    return Diagnosis.exitStatus(problems);
+  }
+}

@@ -1,0 +1,76 @@
+package io.sentinelha.cli.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.Target;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+
+/**
+ * What all supervisors of a group report.
+ *
+ * @param reports that of the supervisor that was named comes first
+ * @param silent why each of the others gave none, by address
+ */
+record Survey(List<Report> reports, Map<String, Refusal> silent) {
+
+  /** One master as one supervisor sees it. */
+  record Sight(String supervisor, JsonNode master) {}
+
+  /** Asks one supervisor, and then at once all that it knows. */
+  static Survey of(Target first, Optional<String> master) {
+    Report own = Report.of(first, master);
+    Map<String, Refusal> silent = new ConcurrentSkipListMap<>();
+    List<CompletableFuture<Optional<Report>>> asked =
+        own.masters().stream()
+            .flatMap(m -> m.path("supervisors").valueStream())
+            .map(peer -> peer.path("address").asText())
+            .distinct()
+            .sorted()
+            .map(
+                address ->
+                    CompletableFuture.supplyAsync(
+                        () -> ask(first, address, master, silent),
+                        work -> new Thread(work, "ask").start()))
+            .toList();
+    return new Survey(
+        Stream.concat(Stream.of(own), asked.stream().flatMap(answer -> answer.join().stream()))
+            .toList(),
+        silent);
+  }
+
+  private static Optional<Report> ask(
+      Target first, String address, Optional<String> master, Map<String, Refusal> silent) {
+    int colon = address.lastIndexOf(':');
+    String host = address.substring(0, colon).replace("[", "").replace("]", "");
+    try {
+      return Optional.of(
+          Report.of(first.at(host, Integer.parseInt(address.substring(colon + 1))), master));
+    } catch (Refusal e) {
+      silent.put(address, e);
+      return Optional.empty();
+    }
+  }
+
+  /** By master; the sight with the newest address comes first. */
+  Map<String, List<Sight>> sights() {
+    Map<String, List<Sight>> all = new LinkedHashMap<>();
+    for (Report report : reports) {
+      for (JsonNode master : report.masters()) {
+        all.computeIfAbsent(master.path("name").asText(), name -> new ArrayList<>())
+            .add(new Sight(report.address(), master));
+      }
+    }
+    all.values()
+        .forEach(
+            sights -> sights.sort(Comparator.comparingLong(s -> -s.master.path("epoch").asLong())));
+    return all;
+  }
+}
