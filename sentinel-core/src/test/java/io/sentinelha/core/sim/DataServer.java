@@ -7,14 +7,17 @@ import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.Farewell;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 
 /** A model of a Redis server, as far as supervisors and clients can tell it from a real one. */
@@ -31,6 +34,7 @@ public final class DataServer extends Host {
   private String runId;
   private boolean wasRestarted;
   private boolean lacksData;
+  private final Set<String> forgottenStreams = new HashSet<>();
   private Optional<Endpoint> follows;
   private Dataset data;
   private Dataset file;
@@ -127,6 +131,11 @@ public final class DataServer extends Host {
     return wasRestarted;
   }
 
+  /** Whether it held this stream once, and came back from a restart with less of it. */
+  public boolean hasForgotten(History stream) {
+    return forgottenStreams.contains(stream.id());
+  }
+
   /** Whether this is a primary that came back without data which its replicas may still have. */
   public boolean lacksData() {
     return lacksData;
@@ -144,6 +153,9 @@ public final class DataServer extends Host {
     runId = world.newId();
     wasRestarted = true;
     lacksData = with != Start.DATA && isPrimary();
+    if (with != Start.DATA) {
+      forgottenStreams.add(data.history().id());
+    }
     Dataset before = data;
     switch (with) {
       case DATA -> {}

@@ -97,6 +97,8 @@ final class Replication {
   }
 
   void endFollowing() {
+    everUp =
+        false; // Made a replica again, it reports -1 seconds until it is linked, as Redis does.
     link++;
     state = State.DOWN;
     // The followers stay: they hold a prefix of this stream and need only reconnect.

@@ -44,11 +44,13 @@ public final class Comeback {
   private boolean hasMore(DataNode node, DataNode replica) {
     String stream = history.map(History::id).orElse("");
     History now = node.history.orElseThrow();
+    // Once it is down, its next report must not make it well until the replica has reported too.
     boolean keepsIt =
         !replica.isDown()
             && replica.link.isOpen()
             && replica.reportedRole == Role.REPLICA
-            && replica.infoAt >= node.infoAt
+            && replica.infoAt
+                >= (node.isDown() ? Math.min(node.infoAt, node.downSince) : node.infoAt)
             && replica.hasFollowed
             && replica.priority > 0
             && replica.keys.orElse(0) > 0

@@ -47,6 +47,13 @@ public final class Lineage implements Observer {
     boolean neverSynced = report.linkDownSeconds() < 0;
     Optional<Kinship> kinship = kinship(lost, report);
     boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
+    if (foreign
+        && world
+            .server(primary.node().address())
+            .flatMap(node -> report.history().filter(node::hasForgotten))
+            .isPresent()) {
+      return; // It is foreign only to what the primary came back with.
+    }
     if (neverSynced && foreign) {
       throw new Violation(
           world,
@@ -66,7 +73,7 @@ public final class Lineage implements Observer {
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address)
           && isUsable(leader, other)
-          && !hasLess(leader, other.address(), report)
+          && !hasLess(leader, other.address(), report, lost)
           && isBetter(leader, other.address(), lost, foreign)) {
         throw new Violation(
             world,
@@ -94,16 +101,19 @@ public final class Lineage implements Observer {
 
   /**
    * Whether the chosen one surely has more: of the same stream, or of another one while this one
-   * was restarted and may not have again what the chosen one has kept all the time.
+   * stopped before the lost primary began, or was restarted and may not have again what the chosen
+   * one has kept all the time.
    */
-  private boolean hasLess(Supervisor leader, Endpoint address, NodeInfo chosen) {
+  private boolean hasLess(
+      Supervisor leader, Endpoint address, NodeInfo chosen, Optional<History> lost) {
     DataServer server = world.server(address).orElseThrow();
     Optional<History> has = leader.reportOf(server).flatMap(NodeInfo::history);
     Optional<History> kept = chosen.history();
+    boolean isPrior = lost.flatMap(l -> has.map(l::kinshipOf)).equals(Optional.of(Kinship.PRIOR));
     return has.isPresent()
         && kept.isPresent()
         && has.get().offset() < kept.get().offset()
-        && (server.wasRestarted() || has.get().id().equals(kept.get().id()));
+        && (server.wasRestarted() || isPrior || has.get().id().equals(kept.get().id()));
   }
 
   private String words(Supervisor leader, Endpoint address, Optional<History> lost) {

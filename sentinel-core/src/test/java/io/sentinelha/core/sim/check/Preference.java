@@ -27,7 +27,7 @@ public final class Preference implements Observer {
   private static final long PATIENCES_WITHOUT_LINK = 10;
 
   /** Two replicas of which these are the same are alike in what goes before priority. */
-  private record Data(Optional<Kinship> kinship, boolean neverSynced) {}
+  private record Data(Optional<Kinship> kinship, Optional<String> stream, boolean neverSynced) {}
 
   private record Report(Data data, int priority, long offset) {}
 
@@ -101,7 +101,10 @@ public final class Preference implements Observer {
         .map(
             info ->
                 new Report(
-                    new Data(kinship(leader, primary, info), info.linkDownSeconds() < 0),
+                    new Data(
+                        kinship(leader, primary, info),
+                        info.history().map(History::id),
+                        info.linkDownSeconds() < 0),
                     info.priority().orElseThrow(),
                     info.replicaOffset().orElseThrow()));
   }

@@ -58,6 +58,12 @@ final class SimulationTest {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
 
+  /** A lossless switchover is given up after the promotion; later the primary dies. */
+  @Test
+  void aReplicaThatWasPromotedInVainDoesNotOutrankOneWithLaterWrites() {
+    assertThat(SeedRun.of(60_532).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
