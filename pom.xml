@@ -24,6 +24,7 @@
     <module>sentinel-core</module>
     <module>metrics</module>
     <module>replication-server</module>
+    <module>local-group</module>
     <module>sentinel-cli</module>
     <module>bench</module>
     <module>it-tests</module>
@@ -95,6 +96,11 @@
       <dependency>
         <groupId>io.sentinelha</groupId>
         <artifactId>replication-server</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.sentinelha</groupId>
+        <artifactId>local-group</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.ProcessGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -58,11 +59,11 @@ final class Contenders {
   static List<List<String>> servers(Servers servers, String ours) {
     List<String> bundled = List.of(absolute(ours).split(" "));
     return switch (servers) {
-      case REDIS -> Group.REDIS_SERVERS;
-      case OURS -> Collections.nCopies(Group.NODES, bundled);
+      case REDIS -> ProcessGroup.REDIS_SERVERS;
+      case OURS -> Collections.nCopies(ProcessGroup.NODES, bundled);
       case MIXED -> {
-        List<List<String>> all = new ArrayList<>(Group.REDIS_SERVERS);
-        for (int i = 0; i < Group.NODES; i += 2) {
+        List<List<String>> all = new ArrayList<>(ProcessGroup.REDIS_SERVERS);
+        for (int i = 0; i < ProcessGroup.NODES; i += 2) {
           all.set(i, bundled);
         }
         yield List.copyOf(all);

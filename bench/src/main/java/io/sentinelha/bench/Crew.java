@@ -1,5 +1,8 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +27,7 @@ final class Crew implements AutoCloseable {
    *
    * @param perSecond of all together; 0 for as fast as they are answered
    */
-  Crew(Group group, int count, String prefix, int perSecond) {
+  Crew(ProcessGroup group, int count, String prefix, int perSecond) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     long pauseNanos = perSecond == 0 ? 0 : count * 1_000_000_000L / perSecond;
     for (int i = 0; i < count; i++) {

@@ -1,6 +1,9 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -61,7 +64,7 @@ public final class FailoverBench implements Callable<Integer> {
     return refusedDownAfter > 0
         ? List.of(
             "sentinel connection-refused-down-after-milliseconds "
-                + Group.NAME
+                + ProcessGroup.NAME
                 + " "
                 + refusedDownAfter)
         : List.of();
@@ -97,10 +100,10 @@ public final class FailoverBench implements Callable<Integer> {
   }
 
   private final class RoundRunner {
-    private final Group group;
+    private final ProcessGroup group;
     private final Random random = new Random();
 
-    RoundRunner(Group group) {
+    RoundRunner(ProcessGroup group) {
       this.group = group;
     }
 
@@ -180,7 +183,7 @@ public final class FailoverBench implements Callable<Integer> {
       }
       List<Integer> named = new ArrayList<>();
       for (RespClient supervisor : supervisors) {
-        Group.primaryAt(supervisor).filter(p -> p != oldPort).ifPresent(named::add);
+        ProcessGroup.primaryAt(supervisor).filter(p -> p != oldPort).ifPresent(named::add);
       }
       double now = Figures.millis(start, System.nanoTime());
       if (!named.isEmpty() && first < 0) {

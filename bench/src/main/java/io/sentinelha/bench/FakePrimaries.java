@@ -1,6 +1,7 @@
 package io.sentinelha.bench;
 
 import io.netty.channel.IoEventLoopGroup;
+import io.sentinelha.group.Ports;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.server.Call;

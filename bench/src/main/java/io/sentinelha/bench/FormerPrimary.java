@@ -1,5 +1,7 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 
@@ -19,13 +21,16 @@ final class FormerPrimary {
   static boolean isTakenBack(int former, int primary) throws IOException {
     try {
       Await.until(
-          "the former primary follows", LONGEST_MILLIS, () -> Group.isLinked(former, primary));
+          "the former primary follows",
+          LONGEST_MILLIS,
+          () -> ProcessGroup.isLinked(former, primary));
       return true;
     } catch (IllegalStateException e) {
       try (RespClient client = new RespClient(former, 500)) {
         client.call("REPLICAOF", "127.0.0.1", Integer.toString(primary));
       }
-      Await.until("it follows when told to", LONGEST_MILLIS, () -> Group.isLinked(former, primary));
+      Await.until(
+          "it follows when told to", LONGEST_MILLIS, () -> ProcessGroup.isLinked(former, primary));
       return false;
     }
   }

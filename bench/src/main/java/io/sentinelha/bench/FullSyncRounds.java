@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.sentinelha.bench;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -37,7 +38,8 @@ final class GroupOptions {
   /** One round of a contender. */
   @FunctionalInterface
   interface Measurement<R> {
-    R take(Contender contender, Group group, int round) throws IOException, InterruptedException;
+    R take(Contender contender, ProcessGroup group, int round)
+        throws IOException, InterruptedException;
   }
 
   @Option(
@@ -128,15 +130,15 @@ final class GroupOptions {
       PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("group-bench");
-    Map<Contender, Group> groups = new EnumMap<>(Contender.class);
+    Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
     Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
     try {
       for (Contender contender : contenders) {
-        Group.Setup setup = setup(contender, linesOfOurs);
-        groups.put(contender, Group.start(setup, folder.resolve(contender.label())));
+        ProcessGroup.Setup setup = setup(contender, linesOfOurs);
+        groups.put(contender, ProcessGroup.start(setup, folder.resolve(contender.label())));
       }
       for (int n = 1; n <= rounds; n++) {
-        for (Map.Entry<Contender, Group> one : groups.entrySet()) {
+        for (Map.Entry<Contender, ProcessGroup> one : groups.entrySet()) {
           one.getValue().awaitHealthy(HEALTH_MILLIS);
           clear(one.getValue());
           R round = measurement.take(one.getKey(), one.getValue(), n);
@@ -146,13 +148,13 @@ final class GroupOptions {
         }
       }
     } finally {
-      groups.values().forEach(Group::close);
+      groups.values().forEach(ProcessGroup::close);
     }
     return all;
   }
 
   /** What earlier rounds wrote would make every later full resynchronisation longer. */
-  private static void clear(Group group) throws IOException {
+  private static void clear(ProcessGroup group) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       client.send("FLUSHALL");
       client.receive(10_000);
@@ -170,10 +172,10 @@ final class GroupOptions {
   }
 
   /** How the group of a contender is set up; a supervisor of ours comes first. */
-  Group.Setup setup(Contender contender, List<String> linesOfOurs) {
+  ProcessGroup.Setup setup(Contender contender, List<String> linesOfOurs) {
     List<String> first = Contenders.command(contender.label(), ours);
     List<String> others = mixed ? Contenders.command(Contender.REDIS.label(), ours) : first;
-    return new Group.Setup(
+    return new ProcessGroup.Setup(
         List.of(first, others, others),
         Contenders.servers(servers, ourServer),
         downAfter,

@@ -2,6 +2,8 @@ package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
 import io.sentinelha.bench.Network.Host;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -183,15 +185,15 @@ final class PartitionBench implements Callable<Integer> {
     summarize(out, contender, level, all);
   }
 
-  private Group.Setup setup(Contender contender, Level level) {
-    return new Group.Setup(
-        Group.alike(Contenders.command(contender.label(), ours)),
+  private ProcessGroup.Setup setup(Contender contender, Level level) {
+    return new ProcessGroup.Setup(
+        ProcessGroup.alike(Contenders.command(contender.label(), ours)),
         Contenders.servers(servers, ourServer),
         downAfter,
         FAILOVER_TIMEOUT_MILLIS,
         level == Level.NONE
             ? List.of()
-            : List.of("sentinel write-safety " + Group.NAME + " " + level.label()));
+            : List.of("sentinel write-safety " + ProcessGroup.NAME + " " + level.label()));
   }
 
   /** The clients that are cut off with the former primary: they know no other. */

@@ -1,6 +1,9 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.Network.Host;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -29,7 +32,7 @@ final class PartitionedGroup implements AutoCloseable {
   /** A server's setting that must be on before a round begins. */
   private final Optional<String> required;
 
-  private final Group.Setup setup;
+  private final ProcessGroup.Setup setup;
   private final Path folder;
   private final Network network = new Network();
   private final List<Host> hosts = new ArrayList<>();
@@ -37,7 +40,7 @@ final class PartitionedGroup implements AutoCloseable {
   private final Thread atEnd = new Thread(this::close);
   private boolean closed;
 
-  private PartitionedGroup(Group.Setup setup, Optional<String> required, Path folder) {
+  private PartitionedGroup(ProcessGroup.Setup setup, Optional<String> required, Path folder) {
     this.setup = setup;
     this.required = required;
     this.folder = folder;
@@ -48,7 +51,7 @@ final class PartitionedGroup implements AutoCloseable {
    *
    * @param required a setting of the servers that the supervisors turn on
    */
-  static PartitionedGroup start(Group.Setup setup, Optional<String> required, Path folder)
+  static PartitionedGroup start(ProcessGroup.Setup setup, Optional<String> required, Path folder)
       throws IOException, InterruptedException {
     PartitionedGroup group = new PartitionedGroup(setup, required, folder);
     Runtime.getRuntime().addShutdownHook(group.atEnd);
@@ -63,16 +66,16 @@ final class PartitionedGroup implements AutoCloseable {
 
   private void open() throws IOException, InterruptedException {
     network.open();
-    for (int i = 0; i < Group.NODES; i++) {
+    for (int i = 0; i < ProcessGroup.NODES; i++) {
       hosts.add(network.addHost());
     }
-    for (int i = 0; i < Group.NODES; i++) {
+    for (int i = 0; i < ProcessGroup.NODES; i++) {
       startServer(i);
     }
-    for (Host host : hosts.subList(1, Group.NODES)) {
+    for (Host host : hosts.subList(1, ProcessGroup.NODES)) {
       Await.until("the replicas are linked", PATIENCE_MILLIS, () -> follows(host, hosts.get(0)));
     }
-    for (int i = 0; i < Group.NODES; i++) {
+    for (int i = 0; i < ProcessGroup.NODES; i++) {
       startSupervisor(i);
     }
   }
@@ -97,9 +100,12 @@ final class PartitionedGroup implements AutoCloseable {
     List<String> lines = new ArrayList<>();
     lines.add("port " + SUPERVISOR_PORT);
     lines.add(
-        "sentinel monitor %s %s %d 2".formatted(Group.NAME, hosts.get(0).inside(), SERVER_PORT));
-    lines.add("sentinel down-after-milliseconds " + Group.NAME + " " + setup.downAfterMillis());
-    lines.add("sentinel failover-timeout " + Group.NAME + " " + setup.failoverTimeoutMillis());
+        "sentinel monitor %s %s %d 2"
+            .formatted(ProcessGroup.NAME, hosts.get(0).inside(), SERVER_PORT));
+    lines.add(
+        "sentinel down-after-milliseconds " + ProcessGroup.NAME + " " + setup.downAfterMillis());
+    lines.add(
+        "sentinel failover-timeout " + ProcessGroup.NAME + " " + setup.failoverTimeoutMillis());
     lines.addAll(setup.moreLines());
     start(index, "supervisor", setup.supervisors().get(index), lines, SUPERVISOR_PORT);
   }
@@ -137,7 +143,9 @@ final class PartitionedGroup implements AutoCloseable {
   private boolean isWhole() throws IOException {
     LockSupport.parkNanos(PAUSE_NANOS); // Answers cost time that the group needs to become whole.
     for (ServerProcess process : processes) {
-      process.requireAlive();
+      if (!process.isAlive()) {
+        throw new IllegalStateException(process.name() + " has ended: " + process.output());
+      }
     }
     Host primary = primaryNamedBy(hosts.get(0)).orElseThrow(() -> new IOException("no primary"));
     for (Host host : hosts) {
@@ -153,9 +161,10 @@ final class PartitionedGroup implements AutoCloseable {
 
   private static boolean knowsAll(Host host) throws IOException {
     try (RespClient client = supervisor(host)) {
-      Map<String, String> seen = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+      Map<String, String> seen =
+          RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
       Map<String, String> self = RespClient.info(client.call("INFO", "sentinel"));
-      String others = Integer.toString(Group.NODES - 1);
+      String others = Integer.toString(ProcessGroup.NODES - 1);
       return "master".equals(seen.get("flags"))
           && others.equals(seen.get("num-slaves"))
           && others.equals(seen.get("num-other-sentinels"))
@@ -183,7 +192,8 @@ final class PartitionedGroup implements AutoCloseable {
   Optional<Host> primaryNamedBy(Host host) {
     try (RespClient client = supervisor(host)) {
       List<RespValue> reply =
-          RespClient.elements(client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", Group.NAME));
+          RespClient.elements(
+              client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", ProcessGroup.NAME));
       String address = reply.isEmpty() ? "" : RespClient.text(reply.get(0));
       return hosts.stream().filter(h -> h.inside().equals(address)).findFirst();
     } catch (IOException e) {

@@ -1,6 +1,8 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -58,12 +60,12 @@ final class PlannedFailover {
    *
    * @throws ParameterException if the supervisor does not know the command
    */
-  Outcome carryOut(Contender contender, Group group) throws IOException {
+  Outcome carryOut(Contender contender, ProcessGroup group) throws IOException {
     int former = group.primary().port;
     String command = command(contender);
     long start = System.nanoTime();
     try (RespClient supervisor = group.supervisorAt(group.supervisors().get(0).port)) {
-      supervisor.send((command + " " + Group.NAME).split(" "));
+      supervisor.send((command + " " + ProcessGroup.NAME).split(" "));
       RespValue reply = supervisor.receive(LONGEST_MILLIS);
       String answer = RespClient.text(reply);
       if (reply instanceof RespValue.ErrorReply) {
@@ -78,12 +80,12 @@ final class PlannedFailover {
         Await.until(
             "another primary than " + former,
             LONGEST_MILLIS,
-            () -> Group.primaryAt(supervisor).filter(port -> port != former).isPresent());
+            () -> ProcessGroup.primaryAt(supervisor).filter(port -> port != former).isPresent());
       } catch (IllegalStateException e) {
         return new Outcome(answer + ", but " + e.getMessage(), former, -1);
       }
       double told = Figures.millis(start, System.nanoTime());
-      group.primaryIs(Group.primaryAt(supervisor).orElseThrow());
+      group.primaryIs(ProcessGroup.primaryAt(supervisor).orElseThrow());
       return new Outcome(answer, group.primary().port, told);
     }
   }

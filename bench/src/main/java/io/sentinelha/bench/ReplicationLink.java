@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Map;

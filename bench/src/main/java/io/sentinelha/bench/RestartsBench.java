@@ -1,6 +1,8 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -86,7 +88,7 @@ final class RestartsBench implements Callable<Integer> {
     return 0;
   }
 
-  private Round round(Contender contender, Group group, int number)
+  private Round round(Contender contender, ProcessGroup group, int number)
       throws IOException, InterruptedException {
     ServerProcess former = group.primary();
     List<Long> marks = new ArrayList<>();
@@ -124,7 +126,8 @@ final class RestartsBench implements Callable<Integer> {
     return System.nanoTime();
   }
 
-  private void order(Contender contender, Group group, ServerProcess former) throws IOException {
+  private void order(Contender contender, ProcessGroup group, ServerProcess former)
+      throws IOException {
     PlannedFailover.Outcome outcome = planned.carryOut(contender, group);
     if (!outcome.hasMoved()) {
       throw new IllegalStateException("no planned failover: " + outcome.answer());
@@ -133,7 +136,7 @@ final class RestartsBench implements Callable<Integer> {
   }
 
   /** Also one that has ended already. */
-  private static void restart(Group group, ServerProcess server)
+  private static void restart(ProcessGroup group, ServerProcess server)
       throws IOException, InterruptedException {
     server.terminate(END_SECONDS);
     server.restart();

@@ -2,6 +2,9 @@ package io.sentinelha.bench;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import io.sentinelha.resp.server.ListenException;

@@ -1,5 +1,8 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -2,6 +2,7 @@ package io.sentinelha.bench;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.sentinelha.group.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,7 @@
 package io.sentinelha.bench;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
@@ -97,7 +98,7 @@ final class SwitchoverBench implements Callable<Integer> {
     return all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved()) ? 0 : 1;
   }
 
-  private Round round(Contender contender, Group group, int number) throws IOException {
+  private Round round(Contender contender, ProcessGroup group, int number) throws IOException {
     int former = group.primary().port;
     long start = System.nanoTime();
     try (Crew crew = new Crew(group, writers, "round" + number, 0)) {

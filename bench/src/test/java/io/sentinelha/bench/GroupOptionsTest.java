@@ -3,6 +3,7 @@ package io.sentinelha.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.bench.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -30,8 +31,8 @@ final class GroupOptionsTest {
   void aGroupHasThreeSupervisorsOfItsContender() {
     GroupOptions options = groups("--ours", "sentinel {conf}");
 
-    Group.Setup ours = options.setup(Contender.OURS, List.of("line"));
-    Group.Setup redis = options.setup(Contender.REDIS, List.of("line"));
+    ProcessGroup.Setup ours = options.setup(Contender.OURS, List.of("line"));
+    ProcessGroup.Setup redis = options.setup(Contender.REDIS, List.of("line"));
 
     assertThat(ours.supervisors()).containsExactly(OURS, OURS, OURS);
     assertThat(ours.moreLines()).containsExactly("line");

@@ -1,6 +1,6 @@
 package io.sentinelha.it;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.ProcessGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ public enum DataServers {
   }
 
   /**
-   * The command line of each server, as in {@link Group.Setup}.
+   * The command line of each server, as in {@link ProcessGroup.Setup}.
    *
    * @param directives for all of them, in the form {@code --name value}
    */

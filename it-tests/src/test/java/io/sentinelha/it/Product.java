@@ -1,6 +1,7 @@
 package io.sentinelha.it;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -23,31 +24,31 @@ public final class Product {
   }
 
   /** Three supervisors of ours with three real servers. */
-  public static Group.Setup group(int downAfterMillis) {
+  public static ProcessGroup.Setup group(int downAfterMillis) {
     return group(downAfterMillis, List.of(), Optional.empty());
   }
 
-  public static Group.Setup group(
-      int downAfterMillis, List<String> moreLines, Optional<Group.Secrets> secrets) {
-    return group(downAfterMillis, Group.REDIS_SERVERS, moreLines, secrets);
+  public static ProcessGroup.Setup group(
+      int downAfterMillis, List<String> moreLines, Optional<GroupSettings.Secrets> secrets) {
+    return group(downAfterMillis, ProcessGroup.REDIS_SERVERS, moreLines, secrets);
   }
 
   /**
    * Three supervisors of ours with servers of any kind.
    *
-   * @param servers as in {@link Group.Setup}
+   * @param servers as in {@link ProcessGroup.Setup}
    */
-  public static Group.Setup group(int downAfterMillis, List<List<String>> servers) {
+  public static ProcessGroup.Setup group(int downAfterMillis, List<List<String>> servers) {
     return group(downAfterMillis, servers, List.of(), Optional.empty());
   }
 
-  private static Group.Setup group(
+  private static ProcessGroup.Setup group(
       int downAfterMillis,
       List<List<String>> servers,
       List<String> moreLines,
-      Optional<Group.Secrets> secrets) {
+      Optional<GroupSettings.Secrets> secrets) {
     List<String> supervisor = List.of(launcher(), "{conf}");
-    return new Group.Setup(
+    return new ProcessGroup.Setup(
         Collections.nCopies(SUPERVISORS, supervisor),
         servers,
         downAfterMillis,

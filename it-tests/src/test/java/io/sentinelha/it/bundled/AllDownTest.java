@@ -2,9 +2,9 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
@@ -25,7 +25,7 @@ final class AllDownTest {
   void olderDataDoNotReplaceTheNewest(DataServers kind) throws IOException, InterruptedException {
     List<List<String>> servers =
         kind.commands("--appendonly", "yes", "--enable-debug-command", "yes");
-    try (Group group = Group.start(Product.group(2_000, servers), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), folder)) {
       ServerProcess oldest = group.primary();
       write(group, "first");
       oldest.kill();
@@ -57,18 +57,18 @@ final class AllDownTest {
     }
   }
 
-  private static void write(Group group, String key) throws IOException {
+  private static void write(ProcessGroup group, String key) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       client.call("SET", key, "written");
     }
   }
 
   /** Whoever notices first: another may still be busy with the failover before. */
-  private static boolean isPrimaryAwaited(Group group) throws IOException {
+  private static boolean isPrimaryAwaited(ProcessGroup group) throws IOException {
     for (var supervisor : group.supervisors()) {
       try (RespClient client = group.supervisorAt(supervisor.port)) {
         String reason =
-            RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME))
+            RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
                 .getOrDefault("failover-paused-reason", "");
         if (reason.contains("all were down")) {
           return true;

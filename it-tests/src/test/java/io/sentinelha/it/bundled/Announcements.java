@@ -1,7 +1,7 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class Announcements implements AutoCloseable {
   private volatile boolean isDeaf;
   private volatile boolean stopped;
 
-  Announcements(Group group) throws IOException {
+  Announcements(ProcessGroup group) throws IOException {
     for (ServerProcess supervisor : group.supervisors()) {
       RespClient client = new RespClient(supervisor.port, CONNECT_MILLIS);
       client.send(CHANNELS);

@@ -1,9 +1,9 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -25,7 +25,7 @@ final class Bundled {
   }
 
   /** Writers that begin at once, each with keys of its own. */
-  static List<SentinelWriter> writers(Group group, int count, String prefix) {
+  static List<SentinelWriter> writers(ProcessGroup group, int count, String prefix) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     List<SentinelWriter> writers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -45,7 +45,7 @@ final class Bundled {
    * A writer that leaves few keys: after many rounds a digest of them must not keep a server busy
    * for so long that it is taken for dead.
    */
-  static SentinelWriter calmWriter(Group group, String prefix) {
+  static SentinelWriter calmWriter(ProcessGroup group, String prefix) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     return new SentinelWriter(supervisors, prefix, 1_000_000);
   }
@@ -59,7 +59,7 @@ final class Bundled {
   }
 
   /** Waits until all servers hold the same; nobody may be writing. */
-  static void awaitSameData(Group group) {
+  static void awaitSameData(ProcessGroup group) {
     Await.until(
         "all servers hold the same data",
         PATIENCE_MILLIS,
@@ -82,7 +82,7 @@ final class Bundled {
         });
   }
 
-  private static String digest(Group group, ServerProcess server) throws IOException {
+  private static String digest(ProcessGroup group, ServerProcess server) throws IOException {
     try (RespClient client = group.serverAt(server.port)) {
       client.send("DEBUG", "DIGEST");
       String digest = RespClient.text(client.receive(DIGEST_MILLIS));
@@ -93,7 +93,7 @@ final class Bundled {
     }
   }
 
-  static long keys(Group group, int port) throws IOException {
+  static long keys(ProcessGroup group, int port) throws IOException {
     try (RespClient client = group.serverAt(port)) {
       RespValue reply = client.call("DBSIZE");
       if (reply instanceof RespValue.Int keys) {
@@ -103,7 +103,7 @@ final class Bundled {
     }
   }
 
-  static Map<String, String> replication(Group group, int port) throws IOException {
+  static Map<String, String> replication(ProcessGroup group, int port) throws IOException {
     try (RespClient client = group.serverAt(port)) {
       return RespClient.info(client.call("INFO", "replication"));
     }

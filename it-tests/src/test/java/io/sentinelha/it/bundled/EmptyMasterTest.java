@@ -2,9 +2,9 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
@@ -41,7 +41,8 @@ final class EmptyMasterTest {
     List<List<String>> servers =
         DataServers.BUNDLED.commands(
             "--enable-debug-command", "yes", "--rdb-del-sync-files", "yes");
-    try (Group group = Group.start(Product.group(when.downAfterMillis, servers), folder)) {
+    try (ProcessGroup group =
+        ProcessGroup.start(Product.group(when.downAfterMillis, servers), folder)) {
       fill(group);
       for (int round = 1; round <= Bundled.rounds(ROUNDS, 1); round++) {
         bornAgain(group, when);
@@ -50,7 +51,7 @@ final class EmptyMasterTest {
   }
 
   /** Nothing is saved or kept of a full sync, so a primary that ends has lost everything. */
-  private static void fill(Group group) throws IOException {
+  private static void fill(ProcessGroup group) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       for (int i = 0; i < KEYS; i++) {
         client.call("SET", "key" + i, Integer.toString(i));
@@ -59,7 +60,8 @@ final class EmptyMasterTest {
     Bundled.awaitSameData(group);
   }
 
-  private static void bornAgain(Group group, Return when) throws IOException, InterruptedException {
+  private static void bornAgain(ProcessGroup group, Return when)
+      throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
     failing.kill();
     if (when == Return.AFTER_IT_IS_DOWN) {
@@ -74,7 +76,7 @@ final class EmptyMasterTest {
     Bundled.awaitSameData(group);
   }
 
-  private static void awaitDown(Group group, int failing) {
+  private static void awaitDown(ProcessGroup group, int failing) {
     ServerProcess supervisor = group.supervisors().get(0);
     Await.until(
         "the primary is found down",
@@ -82,16 +84,16 @@ final class EmptyMasterTest {
         () -> {
           try (RespClient client = group.supervisorAt(supervisor.port)) {
             // A switch may be over sooner than anybody can look at the flags twice.
-            return RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME))
+            return RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
                     .getOrDefault("flags", "")
                     .contains("s_down")
-                || Group.primaryAt(client).filter(port -> port != failing).isPresent();
+                || ProcessGroup.primaryAt(client).filter(port -> port != failing).isPresent();
           }
         });
   }
 
   /** The replicas are asked all the while what they still have. */
-  private static int awaitSwitchWithoutLoss(Group group) {
+  private static int awaitSwitchWithoutLoss(ProcessGroup group) {
     int former = group.primary().port;
     List<Integer> replicas =
         group.servers().stream().map(s -> s.port).filter(port -> port != former).toList();
@@ -104,7 +106,7 @@ final class EmptyMasterTest {
             assertThat(Bundled.keys(group, replica)).as("keys of %s", replica).isEqualTo(KEYS);
           }
           try (RespClient client = group.supervisorAt(supervisor.port)) {
-            return Group.primaryAt(client).filter(port -> port != former).isPresent();
+            return ProcessGroup.primaryAt(client).filter(port -> port != former).isPresent();
           }
         });
     return group.awaitSwitch(Bundled.PATIENCE_MILLIS);

@@ -2,10 +2,10 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -33,7 +33,8 @@ final class GroupKillsTest {
       throws IOException, InterruptedException {
     int rounds = Bundled.rounds(ROUNDS, usualRounds(kind));
     List<List<String>> servers = kind.commands("--enable-debug-command", "yes");
-    try (Group group = Group.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
+    try (ProcessGroup group =
+        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
       for (int round = 1; round <= rounds; round++) {
         killPrimary(group, "round" + round);
       }
@@ -50,7 +51,7 @@ final class GroupKillsTest {
     return kind == DataServers.BUNDLED ? 2 : 1;
   }
 
-  private static void killPrimary(Group group, String round)
+  private static void killPrimary(ProcessGroup group, String round)
       throws IOException, InterruptedException {
     ServerProcess failing = group.primary();
     int primary;

@@ -1,8 +1,8 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.SentinelWriter.Acknowledged;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.SentinelWriter.Acknowledged;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

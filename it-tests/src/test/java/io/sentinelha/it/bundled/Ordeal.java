@@ -1,7 +1,7 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.it.bundled.Announcements.Announcement;
@@ -69,11 +69,11 @@ final class Ordeal implements AutoCloseable {
     }
   }
 
-  private final Group group;
+  private final ProcessGroup group;
   private final Pulses pulses;
   private final Announcements announcements;
 
-  private Ordeal(Group group) throws IOException {
+  private Ordeal(ProcessGroup group) throws IOException {
     this.group = group;
     this.pulses = new Pulses(group);
     this.announcements = new Announcements(group);
@@ -88,7 +88,7 @@ final class Ordeal implements AutoCloseable {
     List<String> all = new ArrayList<>(List.of("--sync-replicas", "1"));
     all.addAll(List.of(directives));
     List<List<String>> servers = DataServers.BUNDLED.commands(all.toArray(String[]::new));
-    Group group = Group.start(Product.group(DOWN_AFTER_MILLIS, servers), folder);
+    ProcessGroup group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), folder);
     try {
       return new Ordeal(group);
     } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -23,7 +23,7 @@ final class Pulses implements AutoCloseable {
   private final Map<Integer, NavigableSet<Long>> answers = new ConcurrentHashMap<>();
   private volatile boolean stopped;
 
-  Pulses(Group group) {
+  Pulses(ProcessGroup group) {
     for (ServerProcess server : group.servers()) {
       new Thread(() -> run(server.port), "pulse of " + server.port).start();
     }

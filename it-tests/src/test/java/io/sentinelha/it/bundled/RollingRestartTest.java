@@ -2,9 +2,9 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -26,8 +26,8 @@ final class RollingRestartTest {
 
   @Test
   void masterHandsOverBeforeItEnds() throws IOException, InterruptedException {
-    Group.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
-    try (Group group = Group.start(setup, folder)) {
+    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
+    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
       SentinelWriter all = Bundled.calmWriter(group, "all");
       try (SentinelWriter writer = all) {
         for (ServerProcess server : group.servers()) {
@@ -39,7 +39,7 @@ final class RollingRestartTest {
     }
   }
 
-  private static void restart(Group group, ServerProcess server, SentinelWriter writer)
+  private static void restart(ProcessGroup group, ServerProcess server, SentinelWriter writer)
       throws IOException, InterruptedException {
     boolean leads = server.port == group.primary().port;
     long told = System.nanoTime();

@@ -1,8 +1,8 @@
 package io.sentinelha.it.bundled;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.bundled.Outage.Kind;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -19,7 +19,7 @@ final class Strikes {
   private static final int SHORTEST_LAG_MILLIS = 100;
   private static final int LONGEST_LAG_MILLIS = 300;
 
-  private final Group group;
+  private final ProcessGroup group;
   private final Announcements announcements;
   private final Ledger ledger;
   private final Random random;
@@ -31,7 +31,7 @@ final class Strikes {
   /** The others, in an order that was drawn. */
   final List<ServerProcess> replicas;
 
-  Strikes(Group group, Announcements announcements, Ledger ledger, Random random) {
+  Strikes(ProcessGroup group, Announcements announcements, Ledger ledger, Random random) {
     this.group = group;
     this.announcements = announcements;
     this.ledger = ledger;

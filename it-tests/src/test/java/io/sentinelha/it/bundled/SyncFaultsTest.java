@@ -2,7 +2,7 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.bundled.Ordeal.Fault;
 import io.sentinelha.it.bundled.Ordeal.Outcome;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -29,14 +29,15 @@ final class SyncReplicasTest {
   void theReplicaWithTheHighestOffsetHasEveryAcknowledgedWrite()
       throws IOException, InterruptedException {
     List<List<String>> servers = DataServers.BUNDLED.commands("--sync-replicas", "1");
-    try (Group group = Group.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
+    try (ProcessGroup group =
+        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS, servers), folder)) {
       for (int round = 1; round <= Bundled.rounds(ROUNDS, 1); round++) {
         killUnderWriters(group, "round" + round);
       }
     }
   }
 
-  private static void killUnderWriters(Group group, String round)
+  private static void killUnderWriters(ProcessGroup group, String round)
       throws IOException, InterruptedException {
     List<SentinelWriter> writers = Bundled.writers(group, WRITERS, round);
     ServerProcess failing = group.primary();
@@ -62,7 +63,8 @@ final class SyncReplicasTest {
     group.awaitHealthy(Bundled.PATIENCE_MILLIS);
   }
 
-  private static long offsetOfTheOther(Group group, int killed, int primary) throws IOException {
+  private static long offsetOfTheOther(ProcessGroup group, int killed, int primary)
+      throws IOException {
     int other =
         group.servers().stream()
             .map(server -> server.port)
@@ -80,7 +82,7 @@ final class SyncReplicasTest {
    * How far a server came in the history of the killed primary. Each notes that when it goes on
    * under a new one, so nobody has to ask in the moment between.
    */
-  private static long lastOffset(Group group, int port) throws IOException {
+  private static long lastOffset(ProcessGroup group, int port) throws IOException {
     return Long.parseLong(
         Bundled.replication(group, port).getOrDefault("second_repl_offset", "-1"));
   }

@@ -7,6 +7,8 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.Image;
+import io.sentinelha.group.DockerEngine;
+import io.sentinelha.group.Scratch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +49,7 @@ record Images(String supervisor, String redis, String network) {
 
   /** Makes what is not there yet. */
   static Images make() throws IOException {
-    DockerClient client = Engine.client();
+    DockerClient client = DockerEngine.client();
     Rootfs redis = new Rootfs().program("redis-server").program("redis-cli");
     String kit = imported(client, "jdk", developmentKit());
     String base = imported(client, "base", javaBase());

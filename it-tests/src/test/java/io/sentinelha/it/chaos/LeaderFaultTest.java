@@ -2,9 +2,8 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.RespValue;
-import io.sentinelha.resp.client.RespClient;
-import java.io.IOException;
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,33 +20,27 @@ final class LeaderFaultTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
-          Node leader = group.supervisors.get(0);
-          List<Node> others = group.supervisors.subList(1, 3);
+          ContainerNode old = group.servers().get(0);
+          ContainerNode leader = group.supervisors().get(0);
+          List<ContainerNode> others = group.supervisors().subList(1, 3);
           // More than there are: the others vote, but never begin on their own.
-          for (Node other : others) {
-            order(other, "SENTINEL", "SET", ChaosGroup.NAME, "quorum", "4");
+          for (ContainerNode other : others) {
+            Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "4");
           }
-          order(leader, "SENTINEL", "SIMULATE-FAILURE", moment);
+          Chaos.order(leader, "SENTINEL", "SIMULATE-FAILURE", moment);
 
           old.kill();
           leader.awaitEnd();
-          for (Node other : others) {
-            order(other, "SENTINEL", "SET", ChaosGroup.NAME, "quorum", "2");
+          for (ContainerNode other : others) {
+            Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "2");
           }
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS, others.toArray(Node[]::new));
-          assertThat(leader.log()).contains("+elected-leader").doesNotContain("+switch-master");
+          ContainerNode primary =
+              group.awaitOtherPrimary(old, FAILOVER_MILLIS, others.toArray(ContainerNode[]::new));
+          assertThat(leader.output()).contains("+elected-leader").doesNotContain("+switch-master");
 
-          leader.start();
-          old.start();
+          leader.restart();
+          old.restart();
           group.awaitHealthy(primary);
         });
-  }
-
-  private static void order(Node supervisor, String... words) throws IOException {
-    try (RespClient client = supervisor.connect()) {
-      RespValue reply = client.call(words);
-      assertThat(RespClient.text(reply)).as(String.join(" ", words)).isEqualTo("OK");
-    }
   }
 }

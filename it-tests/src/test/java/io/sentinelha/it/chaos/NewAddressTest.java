@@ -1,5 +1,7 @@
 package io.sentinelha.it.chaos;
 
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
 import org.junit.jupiter.api.Test;
 
 /** Containers are replaced by new ones with the same names at other addresses. */
@@ -13,18 +15,18 @@ final class NewAddressTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           old.close();
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
           group.replace(old);
           group.awaitHealthy(primary);
 
-          Node replica =
-              group.servers.get(1) == primary ? group.servers.get(2) : group.servers.get(1);
+          ContainerNode replica =
+              group.servers().get(1) == primary ? group.servers().get(2) : group.servers().get(1);
           group.replace(replica);
           group.awaitHealthy(primary);
         },
-        ChaosGroup.BY_NAME);
+        ContainerGroup.BY_NAME);
   }
 
   @Test
@@ -32,15 +34,15 @@ final class NewAddressTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           old.close();
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
-          group.replaceSupervisor(group.supervisors.get(0));
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          group.replace(group.supervisors().get(0));
           group.awaitOtherPrimary(old, FAILOVER_MILLIS);
 
           group.replace(old);
           group.awaitHealthy(primary);
         },
-        ChaosGroup.MEMBERS);
+        Chaos.MEMBERS);
   }
 }

@@ -2,7 +2,9 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -21,11 +23,11 @@ final class PacketLossTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node[] all = group.supervisors.toArray(Node[]::new);
-          for (Node supervisor : all) {
+          ContainerNode[] all = group.supervisors().toArray(ContainerNode[]::new);
+          for (ContainerNode supervisor : all) {
             supervisor.losePacketsFrom(SHARE, all);
           }
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           long end = System.nanoTime() + WATCHED_NANOS;
           Await.until(
               "the time to watch is over",
@@ -36,19 +38,20 @@ final class PacketLossTest {
               });
 
           old.kill();
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
 
-          for (Node supervisor : all) {
+          for (ContainerNode supervisor : all) {
             supervisor.heal();
           }
-          old.start();
+          old.restart();
           group.awaitHealthy(primary);
         });
   }
 
-  private static void assertUndisturbed(ChaosGroup group, Node primary) throws IOException {
-    for (Node supervisor : group.supervisors) {
-      Map<String, String> view = ChaosGroup.primaryView(supervisor);
+  private static void assertUndisturbed(ContainerGroup group, ContainerNode primary)
+      throws IOException {
+    for (ContainerNode supervisor : group.supervisors()) {
+      Map<String, String> view = Chaos.primaryView(supervisor);
       assertThat(view)
           .as(supervisor.name)
           .containsEntry("ip", primary.address)

@@ -2,7 +2,9 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.util.List;
@@ -24,10 +26,10 @@ final class PartitionTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           try (PinnedWriter writer = new PinnedWriter(old)) {
             Cut cut = Cut.of(group, writer, old);
-            Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+            ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             cut.awaitWriteAfter(primary);
 
             Loss loss = cut.heal(primary);
@@ -42,11 +44,11 @@ final class PartitionTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           Await.until("the guard is set", FAILOVER_MILLIS, () -> isGuarded(old));
           try (PinnedWriter writer = new PinnedWriter(old)) {
             Cut cut = Cut.of(group, writer, old);
-            Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+            ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             Await.until(
                 "the cut-off primary refuses writes",
                 FAILOVER_MILLIS,
@@ -57,8 +59,8 @@ final class PartitionTest {
             assertThat(loss.lastMillis()).isLessThanOrEqualTo(WINDOW_MILLIS);
           }
         },
-        "sentinel min-replicas-to-write " + ChaosGroup.NAME + " 1",
-        "sentinel min-replicas-max-lag " + ChaosGroup.NAME + " " + LAG_SECONDS);
+        "sentinel min-replicas-to-write " + ContainerGroup.NAME + " 1",
+        "sentinel min-replicas-max-lag " + ContainerGroup.NAME + " " + LAG_SECONDS);
   }
 
   @Test
@@ -66,61 +68,61 @@ final class PartitionTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
-          Node minority = group.supervisors.get(0);
-          Node[] majority = {group.supervisors.get(1), group.supervisors.get(2)};
-          Node[] replicas = {group.servers.get(1), group.servers.get(2)};
-          for (Node cut : List.of(old, minority)) {
+          ContainerNode old = group.servers().get(0);
+          ContainerNode minority = group.supervisors().get(0);
+          ContainerNode[] majority = {group.supervisors().get(1), group.supervisors().get(2)};
+          ContainerNode[] replicas = {group.servers().get(1), group.servers().get(2)};
+          for (ContainerNode cut : List.of(old, minority)) {
             cut.cutFrom(replicas[0], replicas[1], majority[0], majority[1]);
           }
 
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
           Await.until(
               "the minority knows that it is one",
               FAILOVER_MILLIS,
               () -> checkQuorum(minority).contains("NOQUORUM"));
-          assertThat(group.primaryAt(minority).name).isEqualTo(old.name);
+          assertThat(group.masterAt(minority).name).isEqualTo(old.name);
 
           old.heal();
           minority.heal();
           group.awaitHealthy(primary);
-          assertThat(minority.log())
+          assertThat(minority.output())
               .contains("+config-update-from")
               .doesNotContain("+try-failover");
         });
   }
 
-  private static boolean isGuarded(Node server) throws java.io.IOException {
+  private static boolean isGuarded(ContainerNode server) throws java.io.IOException {
     try (RespClient client = server.connect()) {
       RespValue reply = client.call("CONFIG", "GET", "min-replicas-to-write");
       return "1".equals(RespClient.toMap(reply).get("min-replicas-to-write"));
     }
   }
 
-  private static String checkQuorum(Node supervisor) throws java.io.IOException {
+  private static String checkQuorum(ContainerNode supervisor) throws java.io.IOException {
     try (RespClient client = supervisor.connect()) {
-      return client.call("SENTINEL", "CKQUORUM", ChaosGroup.NAME).toString();
+      return client.call("SENTINEL", "CKQUORUM", ContainerGroup.NAME).toString();
     }
   }
 
   /** The primary alone with its client on one side, everybody else on the other. */
-  private record Cut(ChaosGroup group, PinnedWriter writer, Node old, long nanos) {
+  private record Cut(ContainerGroup group, PinnedWriter writer, ContainerNode old, long nanos) {
 
-    static Cut of(ChaosGroup group, PinnedWriter writer, Node old) throws Exception {
+    static Cut of(ContainerGroup group, PinnedWriter writer, ContainerNode old) throws Exception {
       Await.until("writes flow", FAILOVER_MILLIS, () -> writer.acknowledged().size() > 100);
-      Node[] others = {
-        group.servers.get(1),
-        group.servers.get(2),
-        group.supervisors.get(0),
-        group.supervisors.get(1),
-        group.supervisors.get(2)
+      ContainerNode[] others = {
+        group.servers().get(1),
+        group.servers().get(2),
+        group.supervisors().get(0),
+        group.supervisors().get(1),
+        group.supervisors().get(2)
       };
       old.cutFrom(others);
       return new Cut(group, writer, old, System.nanoTime());
     }
 
     /** Waits until the former primary has acknowledged something that the new one cannot have. */
-    void awaitWriteAfter(Node primary) throws Exception {
+    void awaitWriteAfter(ContainerNode primary) throws Exception {
       assertThat(primary.isPrimary()).isTrue();
       int before = writer.acknowledged().size();
       Await.until(
@@ -130,7 +132,7 @@ final class PartitionTest {
     }
 
     /** Joins the parts, waits until all follow the new primary, and counts. */
-    Loss heal(Node primary) throws Exception {
+    Loss heal(ContainerNode primary) throws Exception {
       old.heal();
       group.awaitHealthy(primary);
       writer.close();

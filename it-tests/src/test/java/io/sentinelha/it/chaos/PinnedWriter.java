@@ -1,5 +1,6 @@
 package io.sentinelha.it.chaos;
 
+import io.sentinelha.group.ContainerNode;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -18,13 +19,13 @@ final class PinnedWriter implements AutoCloseable {
 
   private static final long PAUSE_NANOS = 1_000_000;
 
-  private final Node server;
+  private final ContainerNode server;
   private final List<Acknowledged> acknowledged = new ArrayList<>();
   private final Thread thread = new Thread(this::run, "pinned-writer");
   private volatile String refusal = "";
   private volatile boolean stopped;
 
-  PinnedWriter(Node server) {
+  PinnedWriter(ContainerNode server) {
     this.server = server;
     thread.start();
   }
@@ -63,7 +64,7 @@ final class PinnedWriter implements AutoCloseable {
   }
 
   /** The acknowledged writes that a server does not have. */
-  List<Acknowledged> missingOn(Node other) throws IOException {
+  List<Acknowledged> missingOn(ContainerNode other) throws IOException {
     List<Acknowledged> missing = new ArrayList<>();
     try (RespClient client = other.connect()) {
       for (Acknowledged write : acknowledged()) {

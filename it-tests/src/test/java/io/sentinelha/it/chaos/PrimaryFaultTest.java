@@ -2,7 +2,8 @@ package io.sentinelha.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ContainerNode;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import org.junit.jupiter.api.Test;
@@ -18,10 +19,10 @@ final class PrimaryFaultTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           old.kill();
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
-          old.start();
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          old.restart();
           group.awaitHealthy(primary);
         });
   }
@@ -31,10 +32,10 @@ final class PrimaryFaultTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
-          old.unplug(group.subnet);
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
-          old.plug(group.subnet);
+          ContainerNode old = group.servers().get(0);
+          old.unplug();
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          old.plug();
           group.awaitHealthy(primary);
         });
   }
@@ -44,17 +45,17 @@ final class PrimaryFaultTest {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
-          Node old = group.servers.get(0);
+          ContainerNode old = group.servers().get(0);
           old.pause();
-          Node primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
+          ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
           old.unpause();
 
           Await.until(
               "the former primary follows",
               FAILOVER_MILLIS,
               () -> {
-                for (Node supervisor : group.supervisors) {
-                  assertThat(group.primaryAt(supervisor).name).isEqualTo(primary.name);
+                for (ContainerNode supervisor : group.supervisors()) {
+                  assertThat(group.masterAt(supervisor).name).isEqualTo(primary.name);
                 }
                 return old.isFollowing(primary);
               });

@@ -1,5 +1,6 @@
 package io.sentinelha.it.chaos;
 
+import io.sentinelha.group.Scratch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;

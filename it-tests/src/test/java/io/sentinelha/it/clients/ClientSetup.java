@@ -1,6 +1,7 @@
 package io.sentinelha.it.clients;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +27,7 @@ record ClientSetup(
     String name,
     List<Integer> supervisors,
     ReadFrom readFrom,
-    Optional<Group.Secrets> secrets,
+    Optional<GroupSettings.Secrets> secrets,
     Optional<Encryption> encryption) {
 
   /**
@@ -78,8 +79,8 @@ record ClientSetup(
     return encryption.isPresent() ? "localhost" : "127.0.0.1";
   }
 
-  static ClientSetup of(Group group, ReadFrom readFrom) {
+  static ClientSetup of(ProcessGroup group, ReadFrom readFrom) {
     List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
-    return new ClientSetup(Group.NAME, ports, readFrom, group.secrets(), Optional.empty());
+    return new ClientSetup(ProcessGroup.NAME, ports, readFrom, group.secrets(), Optional.empty());
   }
 }

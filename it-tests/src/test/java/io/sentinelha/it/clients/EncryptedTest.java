@@ -2,10 +2,10 @@ package io.sentinelha.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,8 @@ final class EncryptedTest {
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int SERVERS = 2;
   private static final int SUPERVISORS = 3;
-  private static final Group.Secrets SECRETS = new Group.Secrets("for-supervisors", "for-servers");
+  private static final GroupSettings.Secrets SECRETS =
+      new GroupSettings.Secrets("for-supervisors", "for-servers");
   private static final String USER = "app";
 
   /** As the page about operating has them. */

@@ -1,6 +1,6 @@
 package io.sentinelha.it.clients;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,11 +15,11 @@ final class IoredisTest {
 
   private static final String PROGRAM = "ioredis.js";
 
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    group = Group.start(Product.group(1_000), folder);
+    group = ProcessGroup.start(Product.group(1_000), folder);
   }
 
   @Test

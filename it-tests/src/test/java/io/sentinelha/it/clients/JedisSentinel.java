@@ -1,6 +1,6 @@
 package io.sentinelha.it.clients;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -27,8 +27,9 @@ final class JedisSentinel implements SentinelClient {
                 setup.supervisors().stream()
                     .map(port -> new HostAndPort(setup.host(), port))
                     .collect(Collectors.toSet()))
-            .sentinelClientConfig(config(setup, setup.secrets().map(Group.Secrets::supervisor)))
-            .clientConfig(config(setup, setup.secrets().map(Group.Secrets::server)))
+            .sentinelClientConfig(
+                config(setup, setup.secrets().map(GroupSettings.Secrets::supervisor)))
+            .clientConfig(config(setup, setup.secrets().map(GroupSettings.Secrets::server)))
             .build();
   }
 

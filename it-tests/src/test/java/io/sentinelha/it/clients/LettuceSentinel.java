@@ -10,7 +10,7 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.masterreplica.MasterReplica;
 import io.lettuce.core.masterreplica.StatefulRedisMasterReplicaConnection;
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,10 +55,10 @@ final class LettuceSentinel implements SentinelClient {
     for (int port : setup.supervisors()) {
       RedisURI.Builder supervisor =
           RedisURI.builder().withHost(setup.host()).withPort(port).withTimeout(TIMEOUT);
-      logIn(supervisor, setup, setup.secrets().map(Group.Secrets::supervisor));
+      logIn(supervisor, setup, setup.secrets().map(GroupSettings.Secrets::supervisor));
       builder.withSentinel(supervisor.build());
     }
-    logIn(builder, setup, setup.secrets().map(Group.Secrets::server));
+    logIn(builder, setup, setup.secrets().map(GroupSettings.Secrets::server));
     return builder.build();
   }
 

@@ -2,7 +2,8 @@ package io.sentinelha.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
@@ -20,14 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PasswordsTest {
 
-  private static final Group.Secrets SECRETS = new Group.Secrets("for-supervisors", "for-servers");
+  private static final GroupSettings.Secrets SECRETS =
+      new GroupSettings.Secrets("for-supervisors", "for-servers");
 
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    List<String> login = List.of("sentinel auth-pass " + Group.NAME + " " + SECRETS.server());
-    group = Group.start(Product.group(1_000, login, Optional.of(SECRETS)), folder);
+    List<String> login =
+        List.of("sentinel auth-pass " + ProcessGroup.NAME + " " + SECRETS.server());
+    group = ProcessGroup.start(Product.group(1_000, login, Optional.of(SECRETS)), folder);
   }
 
   private ClientSetup setup() {
@@ -38,7 +41,7 @@ final class PasswordsTest {
   void supervisorTellsNothingWithoutThePassword() throws IOException {
     int port = group.supervisors().get(0).port;
     try (RespClient stranger = new RespClient(port, 1_000)) {
-      RespValue reply = stranger.call("SENTINEL", "get-master-addr-by-name", Group.NAME);
+      RespValue reply = stranger.call("SENTINEL", "get-master-addr-by-name", ProcessGroup.NAME);
       assertThat(reply).isInstanceOf(RespValue.ErrorReply.class);
     }
   }

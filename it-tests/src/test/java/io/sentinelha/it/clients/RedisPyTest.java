@@ -1,6 +1,6 @@
 package io.sentinelha.it.clients;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,11 +13,11 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RedisPyTest {
 
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    group = Group.start(Product.group(1_000), folder);
+    group = ProcessGroup.start(Product.group(1_000), folder);
   }
 
   @Test

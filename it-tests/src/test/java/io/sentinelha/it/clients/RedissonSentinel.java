@@ -1,6 +1,6 @@
 package io.sentinelha.it.clients;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
 import java.io.IOException;
 import java.util.Optional;
 import org.redisson.Redisson;
@@ -33,7 +33,7 @@ final class RedissonSentinel implements SentinelClient {
               servers.setSentinelUsername(e.user());
             });
     servers.setReadMode(setup.readFrom() == ReadFrom.PRIMARY ? ReadMode.MASTER : ReadMode.SLAVE);
-    Optional<Group.Secrets> secrets = setup.secrets();
+    Optional<GroupSettings.Secrets> secrets = setup.secrets();
     secrets.ifPresent(s -> servers.setSentinelPassword(s.supervisor()));
     secrets.ifPresent(s -> config.setPassword(s.server()));
     this.client = Redisson.create(config);

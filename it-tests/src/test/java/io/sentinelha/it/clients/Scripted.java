@@ -1,7 +1,7 @@
 package io.sentinelha.it.clients;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.GroupSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -63,7 +63,7 @@ final class Scripted implements SentinelClient {
     document.put("name", setup.name());
     document.put("supervisors", setup.supervisors());
     document.put("readFromReplicas", setup.readFrom() == ReadFrom.REPLICAS);
-    Optional<Group.Secrets> secrets = setup.secrets();
+    Optional<GroupSettings.Secrets> secrets = setup.secrets();
     secrets.ifPresent(s -> document.put("supervisorPassword", s.supervisor()));
     secrets.ifPresent(s -> document.put("serverPassword", s.server()));
     document.put("host", setup.host());

@@ -2,9 +2,9 @@ package io.sentinelha.it.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -20,11 +20,11 @@ final class Story {
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int READS = 20;
 
-  private final Group group;
+  private final ProcessGroup group;
   private final SentinelClient client;
   private int keys;
 
-  Story(Group group, SentinelClient client) {
+  Story(ProcessGroup group, SentinelClient client) {
     this.group = group;
     this.client = client;
   }
@@ -73,7 +73,7 @@ final class Story {
   private int orderSwitch() throws IOException {
     ServerProcess supervisor = group.supervisors().get(0);
     try (RespClient operator = group.supervisorAt(supervisor.port)) {
-      RespValue reply = operator.call("SENTINEL", "FAILOVER", Group.NAME);
+      RespValue reply = operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME);
       assertThat(RespClient.text(reply)).isEqualTo("OK");
     }
     return group.awaitSwitch(PATIENCE_MILLIS);

@@ -1,8 +1,8 @@
 package io.sentinelha.it.contract;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,11 +51,11 @@ record Side(String kind, ServerProcess supervisor, Masking masking) {
   }
 
   /** A group of these supervisors; nothing goes down in it unless a test lets it. */
-  static Group group(Path folder, List<List<String>> supervisors) throws IOException {
-    return Group.start(
-        new Group.Setup(
+  static ProcessGroup group(Path folder, List<List<String>> supervisors) throws IOException {
+    return ProcessGroup.start(
+        new ProcessGroup.Setup(
             supervisors,
-            Group.REDIS_SERVERS,
+            ProcessGroup.REDIS_SERVERS,
             DOWN_AFTER_MILLIS,
             FAILOVER_TIMEOUT_MILLIS,
             List.of()),

@@ -1,8 +1,8 @@
 package io.sentinelha.it.contract;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ final class Solo implements AutoCloseable {
   /** What a step did: the reply, and what was published. */
   record Outcome(String reply, List<String> events) {}
 
-  final Group group;
+  final ProcessGroup group;
   final Side side;
   private final int primary;
   private final int replica;
@@ -34,7 +34,7 @@ final class Solo implements AutoCloseable {
   private Wire wire;
   private Events events;
 
-  private Solo(Group group, String kind) throws IOException {
+  private Solo(ProcessGroup group, String kind) throws IOException {
     this.group = group;
     ServerProcess supervisor = group.supervisors().get(0);
     this.primary = group.servers().get(0).port;
@@ -64,7 +64,7 @@ final class Solo implements AutoCloseable {
   }
 
   static Solo start(String kind, List<String> command, Path folder) throws IOException {
-    Group group = Side.group(folder.resolve(kind), List.of(command));
+    ProcessGroup group = Side.group(folder.resolve(kind), List.of(command));
     try {
       return new Solo(group, kind);
     } catch (IOException | RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.sentinelha.it.contract;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,18 +14,18 @@ final class Twins implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
 
-  private final Group group;
+  private final ProcessGroup group;
   final Side real;
   final Side ours;
 
-  private Twins(Group group, Path folder) throws IOException {
+  private Twins(ProcessGroup group, Path folder) throws IOException {
     this.group = group;
     this.real = side("redis", folder, 0);
     this.ours = side("ours", folder, 1);
   }
 
   static Twins start(Path folder) throws IOException {
-    Group group = Side.group(folder, List.of(Side.REDIS, Side.OURS));
+    ProcessGroup group = Side.group(folder, List.of(Side.REDIS, Side.OURS));
     try {
       Twins twins = new Twins(group, folder);
       twins.real.forbidTilt();

@@ -2,8 +2,8 @@ package io.sentinelha.it.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Ports;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.sentinelha.it.durability;
 
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.sentinelha.it.durability;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.sentinelha.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.SentinelWriter;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,11 +25,11 @@ final class FailoverRoundsTest {
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int STEADY_WRITES = 100;
 
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    group = Group.start(Product.group(DOWN_AFTER_MILLIS), folder);
+    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder);
   }
 
   /** What makes a primary fail, and what brings it back. */

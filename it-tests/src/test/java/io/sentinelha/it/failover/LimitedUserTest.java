@@ -2,9 +2,10 @@ package io.sentinelha.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class LimitedUserTest {
 
   private static final int PATIENCE_MILLIS = 60_000;
-  private static final Group.Secrets SECRETS = new Group.Secrets("for-supervisors", "for-servers");
+  private static final GroupSettings.Secrets SECRETS =
+      new GroupSettings.Secrets("for-supervisors", "for-servers");
 
   /** What the manual of Redis Sentinel tells operators to permit, and no more. */
   private static final List<String> PERMITTED =
@@ -40,7 +42,7 @@ final class LimitedUserTest {
   @Test
   void permissionsOfTheManualSufficeForAFailover(@TempDir Path folder)
       throws IOException, InterruptedException {
-    try (Group group = Group.start(setup(PERMITTED), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(PERMITTED), folder)) {
       ServerProcess failing = group.primary();
 
       failing.kill();
@@ -57,7 +59,7 @@ final class LimitedUserTest {
       throws IOException, InterruptedException {
     List<String> some = new ArrayList<>(PERMITTED);
     some.removeAll(List.of("+slaveof", "+exec"));
-    try (Group group = Group.start(setup(some), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(some), folder)) {
       ServerProcess supervisor = group.supervisors().get(0);
 
       Await.until(
@@ -70,25 +72,25 @@ final class LimitedUserTest {
     }
   }
 
-  private static Group.Setup setup(List<String> permitted) {
+  private static ProcessGroup.Setup setup(List<String> permitted) {
     List<String> server = new ArrayList<>(List.of("redis-server", "{conf}"));
     server.addAll(List.of("--user", "watcher", "on", ">for-watcher"));
     server.addAll(permitted);
     List<String> login =
         List.of(
-            "sentinel auth-user " + Group.NAME + " watcher",
-            "sentinel auth-pass " + Group.NAME + " for-watcher");
-    Group.Setup plain = Product.group(1_000, login, Optional.of(SECRETS));
-    return new Group.Setup(
+            "sentinel auth-user " + ProcessGroup.NAME + " watcher",
+            "sentinel auth-pass " + ProcessGroup.NAME + " for-watcher");
+    ProcessGroup.Setup plain = Product.group(1_000, login, Optional.of(SECRETS));
+    return new ProcessGroup.Setup(
         plain.supervisors(),
-        Group.alike(server),
+        ProcessGroup.alike(server),
         plain.downAfterMillis(),
         plain.failoverTimeoutMillis(),
         plain.moreLines(),
         plain.secrets());
   }
 
-  private static List<?> refusals(Group group, int port) throws IOException {
+  private static List<?> refusals(ProcessGroup group, int port) throws IOException {
     try (RespClient server = group.serverAt(port)) {
       return RespClient.elements(server.call("ACL", "LOG"));
     }

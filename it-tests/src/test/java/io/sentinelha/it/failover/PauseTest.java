@@ -2,9 +2,9 @@ package io.sentinelha.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -22,12 +22,12 @@ final class PauseTest {
   @Test
   void aPausedMasterIsReplacedOnlyAfterResume(@TempDir Path folder)
       throws IOException, InterruptedException {
-    try (Group group = Group.start(Product.group(1_000), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(1_000), folder)) {
       Await.until(
           "all have taken it",
           PATIENCE_MILLIS,
           () ->
-              ask(group, 0, "PAUSE", Group.NAME, "3600", "REASON", "new racks")
+              ask(group, 0, "PAUSE", ProcessGroup.NAME, "3600", "REASON", "new racks")
                   .contains("Paused at 3 of 3 supervisors"));
       int before = group.primary().port;
       group.primary().kill();
@@ -37,7 +37,8 @@ final class PauseTest {
             PATIENCE_MILLIS,
             () -> supervisor.output().contains("+failover-held-back"));
       }
-      assertThat(ask(group, 1, "CKQUORUM", Group.NAME)).contains("PAUSED 3 usable", "new racks");
+      assertThat(ask(group, 1, "CKQUORUM", ProcessGroup.NAME))
+          .contains("PAUSED 3 usable", "new racks");
 
       // Nobody is left who could tell the first one: it knows from its disk.
       for (ServerProcess supervisor : group.supervisors()) {
@@ -51,16 +52,17 @@ final class PauseTest {
           "the others are", PATIENCE_MILLIS, () -> isPaused(group, 1) && isPaused(group, 2));
       for (int i = 0; i < group.supervisors().size(); i++) {
         try (RespClient client = group.supervisorAt(group.supervisors().get(i).port)) {
-          assertThat(Group.primaryAt(client)).isEqualTo(Optional.of(before));
+          assertThat(ProcessGroup.primaryAt(client)).isEqualTo(Optional.of(before));
         }
       }
 
-      assertThat(ask(group, 2, "RESUME", Group.NAME)).contains("Resumed at ");
+      assertThat(ask(group, 2, "RESUME", ProcessGroup.NAME)).contains("Resumed at ");
       assertThat(group.awaitSwitch(PATIENCE_MILLIS)).isNotEqualTo(before);
     }
   }
 
-  private static String ask(Group group, int supervisor, String... words) throws IOException {
+  private static String ask(ProcessGroup group, int supervisor, String... words)
+      throws IOException {
     String[] all = new String[words.length + 1];
     all[0] = "SENTINEL";
     System.arraycopy(words, 0, all, 1, words.length);
@@ -69,9 +71,10 @@ final class PauseTest {
     }
   }
 
-  private static boolean isPaused(Group group, int supervisor) throws IOException {
+  private static boolean isPaused(ProcessGroup group, int supervisor) throws IOException {
     try (RespClient client = group.supervisorAt(group.supervisors().get(supervisor).port)) {
-      Map<String, String> master = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+      Map<String, String> master =
+          RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
       return "paused by an operator: new racks".equals(master.get("failover-paused-reason"));
     }
   }

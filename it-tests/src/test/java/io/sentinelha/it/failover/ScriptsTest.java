@@ -2,8 +2,8 @@ package io.sentinelha.it.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,27 +34,27 @@ final class ScriptsTest {
     Path warnings = folder.resolve("warnings");
     List<String> lines =
         List.of(
-            "sentinel notification-script " + Group.NAME + " " + program(folder, warnings),
-            "sentinel client-reconfig-script " + Group.NAME + " " + program(folder, moves));
-    Group.Setup plain = Product.group(1_000);
-    Group.Setup setup =
-        new Group.Setup(
+            "sentinel notification-script " + ProcessGroup.NAME + " " + program(folder, warnings),
+            "sentinel client-reconfig-script " + ProcessGroup.NAME + " " + program(folder, moves));
+    ProcessGroup.Setup plain = Product.group(1_000);
+    ProcessGroup.Setup setup =
+        new ProcessGroup.Setup(
             Collections.nCopies(3, supervisor),
             plain.servers(),
             plain.downAfterMillis(),
             plain.failoverTimeoutMillis(),
             lines);
-    try (Group group = Group.start(setup, folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
       int from = group.primary().port;
       group.primary().kill();
       int to = group.awaitSwitch(PATIENCE_MILLIS);
 
       String addresses = " start 127.0.0.1 " + from + " 127.0.0.1 " + to;
-      String observer = Group.NAME + " observer" + addresses;
+      String observer = ProcessGroup.NAME + " observer" + addresses;
       Await.until("all have called", PATIENCE_MILLIS, () -> calls(moves).size() >= 3);
       assertThat(calls(moves))
-          .containsExactlyInAnyOrder(Group.NAME + " leader" + addresses, observer, observer);
-      String address = " " + Group.NAME + " 127.0.0.1 " + from;
+          .containsExactlyInAnyOrder(ProcessGroup.NAME + " leader" + addresses, observer, observer);
+      String address = " " + ProcessGroup.NAME + " 127.0.0.1 " + from;
       String switched = "+switch-master" + address + " 127.0.0.1 " + to;
       Await.until("all have reported", PATIENCE_MILLIS, () -> count(warnings, switched) >= 3);
       assertThat(calls(warnings)).contains("+sdown master" + address);

@@ -2,10 +2,10 @@ package io.sentinelha.it.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class GuardTest {
 
   @Test
   void settingThatSomebodyChangedIsRepairedAfterFewLooks(TestReporter reporter) throws Exception {
-    try (Group group = guardedGroup()) {
+    try (ProcessGroup group = guardedGroup()) {
       ServerProcess primary = group.primary();
       try (RespClient client = new RespClient(primary.port, 500)) {
         keepCommands(client);
@@ -51,7 +51,9 @@ class GuardTest {
         }
         reporter.publishEntry("repaired after milliseconds", millis.toString());
       }
-      assertThat(whoSaid(group, "+guard-fix master " + Group.NAME + " 127.0.0.1 " + primary.port))
+      assertThat(
+              whoSaid(
+                  group, "+guard-fix master " + ProcessGroup.NAME + " 127.0.0.1 " + primary.port))
           .as("supervisors that told of a repair")
           .isNotEmpty();
     }
@@ -91,7 +93,7 @@ class GuardTest {
    */
   @Test
   void replicaIsGuardedBeforeItIsPromoted() throws Exception {
-    try (Group group = guardedGroup()) {
+    try (ProcessGroup group = guardedGroup()) {
       ServerProcess former = group.primary();
       for (ServerProcess server : group.servers()) {
         try (RespClient client = new RespClient(server.port, 500)) {
@@ -150,8 +152,8 @@ class GuardTest {
 
   @Test
   void tooFewReplicasThatKeepUpAreReportedAndSoIsTheEndOfIt() throws Exception {
-    try (Group group = guardedGroup()) {
-      String subject = " master " + Group.NAME + " 127.0.0.1 " + group.primary().port;
+    try (ProcessGroup group = guardedGroup()) {
+      String subject = " master " + ProcessGroup.NAME + " 127.0.0.1 " + group.primary().port;
       List<ServerProcess> replicas =
           group.servers().stream().filter(server -> server != group.primary()).toList();
       assertThat(whoSaid(group, "guard-unsatisfied" + subject)).isEmpty();
@@ -208,13 +210,13 @@ class GuardTest {
     }
   }
 
-  private Group guardedGroup() throws IOException {
+  private ProcessGroup guardedGroup() throws IOException {
     List<String> command = List.of(Guarded.program(), "{conf}");
-    Group group =
-        Group.start(
-            new Group.Setup(
+    ProcessGroup group =
+        ProcessGroup.start(
+            new ProcessGroup.Setup(
                 List.of(command, command, command),
-                Group.REDIS_SERVERS,
+                ProcessGroup.REDIS_SERVERS,
                 Guarded.DOWN_AFTER_MILLIS,
                 Guarded.FAILOVER_TIMEOUT_MILLIS,
                 Guarded.lines()),
@@ -230,7 +232,7 @@ class GuardTest {
     return group;
   }
 
-  private static List<Integer> whoSaid(Group group, String words) throws IOException {
+  private static List<Integer> whoSaid(ProcessGroup group, String words) throws IOException {
     List<Integer> ports = new ArrayList<>();
     for (ServerProcess supervisor : group.supervisors()) {
       if (supervisor.output().contains(words)) {

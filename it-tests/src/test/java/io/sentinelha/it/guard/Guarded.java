@@ -1,6 +1,6 @@
 package io.sentinelha.it.guard;
 
-import io.sentinelha.bench.Group;
+import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -25,8 +25,8 @@ final class Guarded {
 
   static List<String> lines() {
     return List.of(
-        "sentinel " + MIN_REPLICAS + " " + Group.NAME + " 1",
-        "sentinel " + MAX_LAG + " " + Group.NAME + " " + LAG_SECONDS);
+        "sentinel " + MIN_REPLICAS + " " + ProcessGroup.NAME + " 1",
+        "sentinel " + MAX_LAG + " " + ProcessGroup.NAME + " " + LAG_SECONDS);
   }
 
   static String program() {

@@ -2,11 +2,11 @@ package io.sentinelha.it.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
 import io.sentinelha.bench.Network;
 import io.sentinelha.bench.Network.Host;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -117,7 +117,8 @@ class PartitionTest {
   private boolean isComplete() throws IOException {
     for (int i = 0; i < 3; i++) {
       try (RespClient client = supervisor(i)) {
-        Map<String, String> seen = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+        Map<String, String> seen =
+            RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
         boolean complete =
             "master".equals(seen.get("flags"))
                 && "2".equals(seen.get("num-slaves"))
@@ -143,7 +144,8 @@ class PartitionTest {
   private int primaryNamedBy(int index) throws IOException {
     try (RespClient client = supervisor(index)) {
       List<RespValue> reply =
-          RespClient.elements(client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", Group.NAME));
+          RespClient.elements(
+              client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", ProcessGroup.NAME));
       String address = RespClient.text(reply.get(0));
       return hosts.stream().map(Host::inside).toList().indexOf(address);
     }
@@ -197,9 +199,15 @@ class PartitionTest {
             List.of(
                 "port " + SUPERVISOR_PORT,
                 "dir " + home,
-                "sentinel monitor " + Group.NAME + monitor,
-                "sentinel down-after-milliseconds " + Group.NAME + " " + Guarded.DOWN_AFTER_MILLIS,
-                "sentinel failover-timeout " + Group.NAME + " " + Guarded.FAILOVER_TIMEOUT_MILLIS));
+                "sentinel monitor " + ProcessGroup.NAME + monitor,
+                "sentinel down-after-milliseconds "
+                    + ProcessGroup.NAME
+                    + " "
+                    + Guarded.DOWN_AFTER_MILLIS,
+                "sentinel failover-timeout "
+                    + ProcessGroup.NAME
+                    + " "
+                    + Guarded.FAILOVER_TIMEOUT_MILLIS));
     lines.addAll(Guarded.lines());
     Path conf = Files.write(home.resolve("sentinel.conf"), lines);
     List<String> command = List.of(Guarded.program(), conf.toString());

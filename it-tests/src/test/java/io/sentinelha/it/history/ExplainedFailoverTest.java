@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
@@ -32,8 +32,8 @@ final class ExplainedFailoverTest {
 
   @Test
   void theTrueLeaderVotesAndReplicaAreToldAndARestartForgetsNothing() throws Exception {
-    Group.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (Group group = Group.start(setup, folder.resolve("group"))) {
+    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
       int killed = group.primary().port;
       group.primary().kill();
       int promoted = group.awaitSwitch(PATIENCE_MILLIS);
@@ -42,7 +42,7 @@ final class ExplainedFailoverTest {
 
       assertThat(text)
           .startsWith(
-              Group.NAME
+              ProcessGroup.NAME
                   + " was failed over from 127.0.0.1:"
                   + killed
                   + " to 127.0.0.1:"
@@ -60,7 +60,8 @@ final class ExplainedFailoverTest {
           PATIENCE_MILLIS,
           () -> {
             try (RespClient client = group.supervisorAt(leader.port)) {
-              return !RespClient.elements(client.call("SENTINEL", "HISTORY", Group.NAME)).isEmpty();
+              return !RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME))
+                  .isEmpty();
             }
           });
       assertThat(lines(leader, "history")).isEqualTo(before);
@@ -71,7 +72,7 @@ final class ExplainedFailoverTest {
     }
   }
 
-  private static ServerProcess awaitLeader(Group group) {
+  private static ServerProcess awaitLeader(ProcessGroup group) {
     List<ServerProcess> leaders = new ArrayList<>();
     Await.until(
         "somebody has led to the end",
@@ -88,10 +89,11 @@ final class ExplainedFailoverTest {
     return leaders.get(0);
   }
 
-  private static boolean remembered(Group group, ServerProcess supervisor) throws IOException {
+  private static boolean remembered(ProcessGroup group, ServerProcess supervisor)
+      throws IOException {
     try (RespClient client = group.supervisorAt(supervisor.port)) {
       List<RespValue> all =
-          RespClient.elements(client.call("SENTINEL", "HISTORY", Group.NAME, "COUNT", "1"));
+          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1"));
       return all.size() == 1
           && "switched".equals(RespClient.toMap(all.get(0)).get("outcome"))
           && "leader".equals(RespClient.toMap(all.get(0)).get("standing"));
@@ -99,7 +101,7 @@ final class ExplainedFailoverTest {
   }
 
   /** Who voted for whom in the last epoch stands in each supervisor's own log. */
-  private void votesAreThoseOfTheLogs(Group group, ServerProcess leader) throws Exception {
+  private void votesAreThoseOfTheLogs(ProcessGroup group, ServerProcess leader) throws Exception {
     JsonNode document =
         new ObjectMapper().readTree(String.join("\n", lines(leader, "explain", "--json")));
     assertThat(document.path("silent")).isEmpty();
@@ -129,18 +131,19 @@ final class ExplainedFailoverTest {
     assertThat(told).isGreaterThanOrEqualTo(2);
   }
 
-  private static void theWireTellsTheSame(Group group, ServerProcess leader, int promoted)
+  private static void theWireTellsTheSame(ProcessGroup group, ServerProcess leader, int promoted)
       throws IOException {
     try (RespClient client = group.supervisorAt(leader.port)) {
-      List<RespValue> all = RespClient.elements(client.call("SENTINEL", "HISTORY", Group.NAME));
+      List<RespValue> all =
+          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME));
       Map<String, String> fields = RespClient.toMap(all.get(0));
       assertThat(fields)
           .containsEntry("outcome", "switched")
           .containsEntry("new-address", "127.0.0.1:" + promoted);
       String id = String.valueOf(fields.get("id"));
-      String json = RespClient.text(client.call("SENTINEL", "EXPLAIN", Group.NAME, id));
+      String json = RespClient.text(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, id));
       assertThat(new ObjectMapper().readTree(json).path("id").asText()).isEqualTo(id);
-      assertThat(client.call("SENTINEL", "EXPLAIN", Group.NAME, "9999").toString())
+      assertThat(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, "9999").toString())
           .as("an id that is not there")
           .contains("Null");
       for (String wrong :
@@ -157,7 +160,7 @@ final class ExplainedFailoverTest {
       }
       client.call("HELLO", "3");
       RespValue map =
-          ((RespValue.Array) client.call("SENTINEL", "HISTORY", Group.NAME)).items().get(0);
+          ((RespValue.Array) client.call("SENTINEL", "HISTORY", ProcessGroup.NAME)).items().get(0);
       assertThat(map).isInstanceOf(RespValue.MapValue.class);
     }
   }

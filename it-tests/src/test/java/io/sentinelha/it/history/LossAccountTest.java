@@ -2,9 +2,9 @@ package io.sentinelha.it.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
@@ -35,7 +35,7 @@ final class LossAccountTest {
 
   @TempDir private Path folder;
 
-  private static void write(Group group, int port) throws IOException {
+  private static void write(ProcessGroup group, int port) throws IOException {
     try (RespClient client = group.serverAt(port)) {
       for (int i = 0; i < WRITES; i++) {
         assertThat(client.call("SET", String.format("k%04d", i), VALUE).toString()).contains("OK");
@@ -43,16 +43,16 @@ final class LossAccountTest {
     }
   }
 
-  private static Map<String, String> newest(Group group, ServerProcess supervisor)
+  private static Map<String, String> newest(ProcessGroup group, ServerProcess supervisor)
       throws IOException {
     try (RespClient client = group.supervisorAt(supervisor.port)) {
       List<RespValue> all =
-          RespClient.elements(client.call("SENTINEL", "HISTORY", Group.NAME, "COUNT", "1"));
+          RespClient.elements(client.call("SENTINEL", "HISTORY", ProcessGroup.NAME, "COUNT", "1"));
       return all.isEmpty() ? Map.of() : RespClient.toMap(all.get(0));
     }
   }
 
-  private static void awaitLoss(Group group, String outcome, String certainty) {
+  private static void awaitLoss(ProcessGroup group, String outcome, String certainty) {
     for (ServerProcess supervisor : group.supervisors()) {
       Await.until(
           "a loss that is " + certainty,
@@ -66,8 +66,8 @@ final class LossAccountTest {
 
   @Test
   void writesThatNoReplicaGotAreCountedWhenTheOldMasterIsBack() throws Exception {
-    Group.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (Group group = Group.start(setup, folder.resolve("group"))) {
+    ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
       ServerProcess old = group.primary();
       try (RespClient client = group.serverAt(old.port)) {
         client.call("ACL", "SETUSER", "default", "-psync", "-sync");
@@ -94,7 +94,7 @@ final class LossAccountTest {
     }
   }
 
-  private static Map<String, String> awaitExact(Group group) {
+  private static Map<String, String> awaitExact(ProcessGroup group) {
     Map<String, String> exact = new HashMap<>();
     Await.until(
         "a loss that somebody has compared",
@@ -119,8 +119,8 @@ final class LossAccountTest {
 
   @Test
   void aMasterThatComesBackEmptyIsALossWithoutAFailover() throws Exception {
-    Group.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
-    try (Group group = Group.start(setup, folder.resolve("group"))) {
+    ProcessGroup.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
+    try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
       write(group, group.primary().port);
       long written = System.nanoTime();
       for (ServerProcess supervisor : group.supervisors()) {
@@ -140,9 +140,10 @@ final class LossAccountTest {
     }
   }
 
-  private static long infoAge(Group group, ServerProcess supervisor) throws IOException {
+  private static long infoAge(ProcessGroup group, ServerProcess supervisor) throws IOException {
     try (RespClient client = group.supervisorAt(supervisor.port)) {
-      Map<String, String> master = RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+      Map<String, String> master =
+          RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
       return Long.parseLong(master.getOrDefault("info-refresh", "0"));
     }
   }

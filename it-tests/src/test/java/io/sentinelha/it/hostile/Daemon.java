@@ -1,8 +1,8 @@
 package io.sentinelha.it.hostile;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.contract.Wire;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.sentinelha.it.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.contract.Wire;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -38,10 +38,10 @@ final class EpochPoisonTest {
   @Test
   void aGroupStillFailsOverAfterThem(@TempDir Path folder) throws Exception {
     List<String> ours = List.of(Daemon.LAUNCHER, "{conf}");
-    Group.Setup setup =
-        new Group.Setup(
-            Collections.nCopies(3, ours), Group.REDIS_SERVERS, 1_000, 10_000, List.of());
-    try (Group group = Group.start(setup, folder)) {
+    ProcessGroup.Setup setup =
+        new ProcessGroup.Setup(
+            Collections.nCopies(3, ours), ProcessGroup.REDIS_SERVERS, 1_000, 10_000, List.of());
+    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
       int old = group.primary().port;
       for (ServerProcess supervisor : group.supervisors()) {
         poison(supervisor.port, old);
@@ -84,7 +84,7 @@ final class EpochPoisonTest {
 
   private static boolean hasMoved(int port, int old) throws IOException {
     try (RespClient client = new RespClient(port, 500)) {
-      Optional<Integer> now = Group.primaryAt(client);
+      Optional<Integer> now = ProcessGroup.primaryAt(client);
       return now.isPresent() && now.get() != old;
     }
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
 import io.sentinelha.it.contract.Wire;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

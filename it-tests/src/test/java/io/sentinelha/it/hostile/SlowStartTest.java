@@ -2,7 +2,7 @@ package io.sentinelha.it.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
+import io.sentinelha.group.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.sentinelha.it.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -21,7 +21,7 @@ final class LiveMetricsTest {
 
   private static final int SUPERVISORS = 3;
   private static final int FAILOVER_MILLIS = 180_000;
-  private static final String NAME = "master_name=\"" + Group.NAME + "\"";
+  private static final String NAME = "master_name=\"" + ProcessGroup.NAME + "\"";
 
   /** What redis_exporter shows of a Sentinel, dashboards and alerts for it use. */
   private static final List<String> EXPORTER_NAMES =
@@ -54,7 +54,7 @@ final class LiveMetricsTest {
   void metricsAreSoundTellTheTruthAndMoveWithAFailover(@TempDir Path folder)
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(SUPERVISORS);
-    try (Group group = Group.start(setup(ports), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(ports), folder)) {
       boolean ended = false;
       try {
         tell(group, ports);
@@ -69,7 +69,7 @@ final class LiveMetricsTest {
     }
   }
 
-  private static void tell(Group group, List<Integer> ports)
+  private static void tell(ProcessGroup group, List<Integer> ports)
       throws IOException, InterruptedException {
     for (int port : ports) {
       assertHealth(port);
@@ -92,13 +92,14 @@ final class LiveMetricsTest {
     }
   }
 
-  private static Group.Setup setup(List<Integer> ports) {
+  private static ProcessGroup.Setup setup(List<Integer> ports) {
     List<List<String>> supervisors = new ArrayList<>();
     for (int port : ports) {
       supervisors.add(
           List.of(Product.launcher(), "{conf}", "--metrics-port", Integer.toString(port)));
     }
-    return new Group.Setup(supervisors, Group.REDIS_SERVERS, 1_000, 20_000, List.of());
+    return new ProcessGroup.Setup(
+        supervisors, ProcessGroup.REDIS_SERVERS, 1_000, 20_000, List.of());
   }
 
   private static void assertHealth(int port) throws IOException, InterruptedException {

@@ -2,8 +2,8 @@ package io.sentinelha.it.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.mixed.MixedGroup.Agreement;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ class MixedFailoverTest {
             .as("peers that %s knows", group.kind(i))
             .containsExactlyInAnyOrderElementsOf(others);
         assertThat(group.each(i, "SENTINELS", "flags")).containsOnly("sentinel");
-        assertThat(group.line(i, "SENTINEL", "CKQUORUM", Group.NAME))
+        assertThat(group.line(i, "SENTINEL", "CKQUORUM", ProcessGroup.NAME))
             .as("quorum at %s", group.kind(i))
             .startsWith("OK 3 usable Sentinels.");
       }
@@ -76,7 +76,7 @@ class MixedFailoverTest {
           .hasSizeGreaterThanOrEqualTo(2);
       former.restart();
       group.awaitHealthy();
-      assertThat(Group.isLinked(former.port, agreed.port())).isTrue();
+      assertThat(ProcessGroup.isLinked(former.port, agreed.port())).isTrue();
     }
   }
 
@@ -90,7 +90,7 @@ class MixedFailoverTest {
         Map<String, String> was = group.primaryFields(leader);
         ServerProcess former = group.primary();
 
-        String reply = group.line(leader, "SENTINEL", "FAILOVER", Group.NAME);
+        String reply = group.line(leader, "SENTINEL", "FAILOVER", ProcessGroup.NAME);
         assertThat(reply).as("order to %s", ordered).isEqualTo("OK");
         Agreement agreed = group.awaitAgreement(former.port);
 
@@ -98,7 +98,7 @@ class MixedFailoverTest {
         assertThat(agreed.configEpoch())
             .isGreaterThan(Long.parseLong(was.getOrDefault("config-epoch", "")));
         group.awaitHealthy();
-        assertThat(Group.isLinked(former.port, agreed.port())).isTrue();
+        assertThat(ProcessGroup.isLinked(former.port, agreed.port())).isTrue();
       }
     }
   }

@@ -1,8 +1,8 @@
 package io.sentinelha.it.mixed;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -29,11 +29,11 @@ final class MixedGroup implements AutoCloseable {
   /** What all supervisors say about the primary. */
   record Agreement(int port, long configEpoch) {}
 
-  private final Group group;
+  private final ProcessGroup group;
   private final Path folder;
   private final List<Kind> kinds;
 
-  private MixedGroup(Group group, Path folder, List<Kind> kinds) {
+  private MixedGroup(ProcessGroup group, Path folder, List<Kind> kinds) {
     this.group = group;
     this.folder = folder;
     this.kinds = new ArrayList<>(kinds);
@@ -41,14 +41,14 @@ final class MixedGroup implements AutoCloseable {
 
   /** Returns when everybody knows everybody. */
   static MixedGroup start(Path folder, List<Kind> kinds) throws IOException {
-    Group.Setup setup =
-        new Group.Setup(
+    ProcessGroup.Setup setup =
+        new ProcessGroup.Setup(
             kinds.stream().map(Kind::command).toList(),
-            Group.REDIS_SERVERS,
+            ProcessGroup.REDIS_SERVERS,
             DOWN_AFTER_MILLIS,
             FAILOVER_TIMEOUT_MILLIS,
             List.of());
-    return new MixedGroup(Group.start(setup, folder), folder, kinds);
+    return new MixedGroup(ProcessGroup.start(setup, folder), folder, kinds);
   }
 
   IntStream all() {
@@ -92,12 +92,12 @@ final class MixedGroup implements AutoCloseable {
   }
 
   Map<String, String> primaryFields(int index) throws IOException {
-    return RespClient.toMap(ask(index, "SENTINEL", "MASTER", Group.NAME));
+    return RespClient.toMap(ask(index, "SENTINEL", "MASTER", ProcessGroup.NAME));
   }
 
   /** One field of every entry of SENTINEL SENTINELS or SENTINEL REPLICAS. */
   List<String> each(int index, String list, String field) throws IOException {
-    return RespClient.elements(ask(index, "SENTINEL", list, Group.NAME)).stream()
+    return RespClient.elements(ask(index, "SENTINEL", list, ProcessGroup.NAME)).stream()
         .map(RespClient::toMap)
         .map(fields -> fields.getOrDefault(field, ""))
         .toList();
@@ -118,7 +118,7 @@ final class MixedGroup implements AutoCloseable {
   }
 
   private void set(int index, String option, String value) throws IOException {
-    String reply = line(index, "SENTINEL", "SET", Group.NAME, option, value);
+    String reply = line(index, "SENTINEL", "SET", ProcessGroup.NAME, option, value);
     if (!reply.equals("OK")) {
       throw new IOException("SET " + option + " was refused: " + reply);
     }

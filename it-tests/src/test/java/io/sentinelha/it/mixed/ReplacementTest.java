@@ -2,7 +2,7 @@ package io.sentinelha.it.mixed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.mixed.MixedGroup.Agreement;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.Ports;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -31,11 +31,11 @@ final class QueryCommandsTest {
   private static final int UNREACHABLE = 4;
 
   @TempDir private Path folder;
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path groupFolder) throws IOException {
-    group = Group.start(Product.group(30_000), groupFolder);
+    group = ProcessGroup.start(Product.group(30_000), groupFolder);
   }
 
   private int port() {
@@ -78,7 +78,9 @@ final class QueryCommandsTest {
 
     assertThat(table).hasSize(2);
     assertThat(table.get(0)).startsWith("NAME").contains("QUORUM");
-    assertThat(table.get(1)).startsWith(Group.NAME).contains(" " + group.primary().port + " ");
+    assertThat(table.get(1))
+        .startsWith(ProcessGroup.NAME)
+        .contains(" " + group.primary().port + " ");
     JsonNode document = json("masters");
     assertThat(document.path("kind").asText()).isEqualTo("MasterList");
     assertThat(portsOf(document)).containsExactly(group.primary().port);
@@ -88,30 +90,31 @@ final class QueryCommandsTest {
   void replicasAreListed() throws IOException, InterruptedException {
     Integer[] replicas = portsWhere(group.servers(), s -> s.port != group.primary().port);
 
-    List<String> table = lines("replicas", Group.NAME);
+    List<String> table = lines("replicas", ProcessGroup.NAME);
 
     assertThat(table).hasSize(1 + replicas.length);
     Stream.of(replicas)
         .forEach(port -> assertThat(table).anyMatch(l -> l.startsWith("127.0.0.1:" + port)));
-    assertThat(portsOf(json("replicas", Group.NAME))).containsExactlyInAnyOrder(replicas);
+    assertThat(portsOf(json("replicas", ProcessGroup.NAME))).containsExactlyInAnyOrder(replicas);
   }
 
   @Test
   void otherSupervisorsAreListed() throws IOException, InterruptedException {
     Integer[] others = portsWhere(group.supervisors(), s -> s.port != port());
 
-    List<String> table = lines("sentinels", Group.NAME);
+    List<String> table = lines("sentinels", ProcessGroup.NAME);
 
     assertThat(table).hasSize(1 + others.length);
     Stream.of(others).forEach(port -> assertThat(table).anyMatch(l -> l.contains(" " + port)));
-    assertThat(portsOf(json("sentinels", Group.NAME))).containsExactlyInAnyOrder(others);
+    assertThat(portsOf(json("sentinels", ProcessGroup.NAME))).containsExactlyInAnyOrder(others);
   }
 
   @Test
   void masterAddressIsReadyForAScript() throws IOException, InterruptedException {
-    assertThat(lines("master-addr", Group.NAME))
+    assertThat(lines("master-addr", ProcessGroup.NAME))
         .containsExactly("127.0.0.1 " + group.primary().port);
-    assertThat(portsOf(json("master-addr", Group.NAME))).containsExactly(group.primary().port);
+    assertThat(portsOf(json("master-addr", ProcessGroup.NAME)))
+        .containsExactly(group.primary().port);
   }
 
   @ParameterizedTest

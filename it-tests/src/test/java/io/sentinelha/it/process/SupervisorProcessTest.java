@@ -2,9 +2,9 @@ package io.sentinelha.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -28,11 +28,11 @@ final class SupervisorProcessTest {
   /** A second is promised; the machine may be busy. */
   private static final int END_SECONDS = 3;
 
-  @AutoClose private Group group;
+  @AutoClose private ProcessGroup group;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    group = Group.start(Product.group(1_000), folder);
+    group = ProcessGroup.start(Product.group(1_000), folder);
   }
 
   /** What a supervisor says about itself and the group. */
@@ -40,7 +40,7 @@ final class SupervisorProcessTest {
     static Knowledge of(int port) throws IOException {
       try (RespClient client = new RespClient(port, 1_000)) {
         Map<String, String> primary =
-            RespClient.toMap(client.call("SENTINEL", "MASTER", Group.NAME));
+            RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
         return new Knowledge(
             RespClient.text(client.call("SENTINEL", "MYID")),
             primary.getOrDefault("port", ""),
@@ -52,7 +52,7 @@ final class SupervisorProcessTest {
     private static Set<String> each(RespClient client, String command, String field)
         throws IOException {
       Set<String> values = new TreeSet<>();
-      for (var item : RespClient.elements(client.call("SENTINEL", command, Group.NAME))) {
+      for (var item : RespClient.elements(client.call("SENTINEL", command, ProcessGroup.NAME))) {
         values.add(RespClient.toMap(item).getOrDefault(field, ""));
       }
       return values;
@@ -104,7 +104,7 @@ final class SupervisorProcessTest {
   /** So that the primary is another than the one that the operator wrote into the file. */
   private void failOver() throws IOException {
     try (RespClient operator = new RespClient(group.supervisors().get(0).port, 1_000)) {
-      assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", Group.NAME)))
+      assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME)))
           .isEqualTo("OK");
     }
     group.awaitSwitch(PATIENCE_MILLIS);

@@ -2,9 +2,10 @@ package io.sentinelha.it.recorder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import java.io.IOException;
@@ -26,7 +27,8 @@ final class RecordedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
   private static final int PATIENCE_MILLIS = 60_000;
-  private static final Group.Secrets SECRETS = new Group.Secrets("pw-supervisors", "pw-servers");
+  private static final GroupSettings.Secrets SECRETS =
+      new GroupSettings.Secrets("pw-supervisors", "pw-servers");
 
   /** What follows pid, time and level in a line of the log, or the time in a line of a replay. */
   private static final Pattern EVENT = Pattern.compile(" ([+-][a-z][a-z-]* .*)$");
@@ -38,10 +40,11 @@ final class RecordedFailoverTest {
   }
 
   /** Each supervisor records; one has the option before its file, the others behind it. */
-  private Group.Setup setup() {
+  private ProcessGroup.Setup setup() {
     List<String> lines =
-        List.of("sentinel auth-pass " + Group.NAME + " " + SECRETS.server(), "loglevel verbose");
-    Group.Setup plain = Product.group(DOWN_AFTER_MILLIS, lines, Optional.of(SECRETS));
+        List.of(
+            "sentinel auth-pass " + ProcessGroup.NAME + " " + SECRETS.server(), "loglevel verbose");
+    ProcessGroup.Setup plain = Product.group(DOWN_AFTER_MILLIS, lines, Optional.of(SECRETS));
     String program = Product.launcher();
     List<List<String>> commands =
         List.of(
@@ -55,7 +58,7 @@ final class RecordedFailoverTest {
                 "8",
                 "--record",
                 recording(2).toString()));
-    return new Group.Setup(
+    return new ProcessGroup.Setup(
         commands,
         plain.servers(),
         plain.downAfterMillis(),
@@ -85,7 +88,7 @@ final class RecordedFailoverTest {
 
   @Test
   void allThreeDecideTheSameOnceMore() throws IOException, InterruptedException {
-    try (Group group = Group.start(setup(), folder)) {
+    try (ProcessGroup group = ProcessGroup.start(setup(), folder)) {
       ServerProcess failing = group.primary();
       failing.kill();
       int primary = group.awaitSwitch(PATIENCE_MILLIS);
@@ -121,7 +124,7 @@ final class RecordedFailoverTest {
   private boolean hasFirstSwitched() throws IOException {
     try {
       return events(replay(0).out().stream()).stream()
-          .anyMatch(event -> event.startsWith("+switch-master " + Group.NAME));
+          .anyMatch(event -> event.startsWith("+switch-master " + ProcessGroup.NAME));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");

@@ -1,7 +1,7 @@
 package io.sentinelha.it.whatif;
 
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.function.Predicate;
@@ -10,49 +10,49 @@ import java.util.function.Predicate;
 enum Topology {
   WELL("failover") {
     @Override
-    void make(Group group) {}
+    void make(ProcessGroup group) {}
   },
   ONE_PREFERRED("failover") {
     @Override
-    void make(Group group) throws IOException {
+    void make(ProcessGroup group) throws IOException {
       tell(second(group), "CONFIG", "SET", "replica-priority", "10");
     }
   },
   ONE_NEVER_TO_BE_PROMOTED("failover") {
     @Override
-    void make(Group group) throws IOException {
+    void make(ProcessGroup group) throws IOException {
       tell(first(group), "CONFIG", "SET", "replica-priority", "0");
     }
   },
   NONE_TO_BE_PROMOTED("no-good-replica") {
     @Override
-    void make(Group group) throws IOException {
+    void make(ProcessGroup group) throws IOException {
       tell(first(group), "CONFIG", "SET", "replica-priority", "0");
       tell(second(group), "CONFIG", "SET", "replica-priority", "0");
     }
   },
   ONE_REPLICA_DEAD("failover") {
     @Override
-    void make(Group group) throws InterruptedException {
+    void make(ProcessGroup group) throws InterruptedException {
       first(group).kill();
     }
   },
   NO_REPLICA_ALIVE("no-good-replica") {
     @Override
-    void make(Group group) throws InterruptedException {
+    void make(ProcessGroup group) throws InterruptedException {
       first(group).kill();
       second(group).kill();
     }
   },
   ONE_REPLICA_HANGS("failover") {
     @Override
-    void make(Group group) throws IOException, InterruptedException {
+    void make(ProcessGroup group) throws IOException, InterruptedException {
       second(group).pause();
     }
   },
   ONE_REPLICA_BEHIND("failover") {
     @Override
-    void make(Group group) throws IOException {
+    void make(ProcessGroup group) throws IOException {
       tell(first(group), "REPLICAOF", "127.0.0.1", "1");
       for (int i = 0; i < 100; i++) {
         tell(group.primary(), "SET", "key" + i, "value");
@@ -61,13 +61,13 @@ enum Topology {
   },
   ONE_SUPERVISOR_DEAD("failover") {
     @Override
-    void make(Group group) throws InterruptedException {
+    void make(ProcessGroup group) throws InterruptedException {
       group.supervisors().get(2).kill();
     }
   },
   TWO_SUPERVISORS_DEAD("no-agreement") {
     @Override
-    void make(Group group) throws InterruptedException {
+    void make(ProcessGroup group) throws InterruptedException {
       group.supervisors().get(1).kill();
       group.supervisors().get(2).kill();
     }
@@ -82,18 +82,18 @@ enum Topology {
     this.outcome = outcome;
   }
 
-  abstract void make(Group group) throws IOException, InterruptedException;
+  abstract void make(ProcessGroup group) throws IOException, InterruptedException;
 
-  private static ServerProcess replica(Group group, int index) {
+  private static ServerProcess replica(ProcessGroup group, int index) {
     Predicate<ServerProcess> isPrimary = s -> s.port == group.primary().port;
     return group.servers().stream().filter(isPrimary.negate()).toList().get(index);
   }
 
-  static ServerProcess first(Group group) {
+  static ServerProcess first(ProcessGroup group) {
     return replica(group, 0);
   }
 
-  static ServerProcess second(Group group) {
+  static ServerProcess second(ProcessGroup group) {
     return replica(group, 1);
   }
 

@@ -2,9 +2,9 @@ package io.sentinelha.it.whatif;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Await;
-import io.sentinelha.bench.Group;
-import io.sentinelha.bench.ServerProcess;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.RespValue;
@@ -34,11 +34,12 @@ final class WhatIfTest {
   @ParameterizedTest
   @EnumSource
   void whatIsForetoldHappens(Topology topology) throws IOException, InterruptedException {
-    try (Group group = Group.start(Product.group(DOWN_AFTER_MILLIS), folder.resolve("group"))) {
+    try (ProcessGroup group =
+        ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder.resolve("group"))) {
       for (ServerProcess supervisor : group.supervisors()) {
         ask(supervisor, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
         // Nobody mends what the topology breaks before it was asked about.
-        ask(supervisor, "SENTINEL", "SET", Group.NAME, "failover-timeout", "60000");
+        ask(supervisor, "SENTINEL", "SET", ProcessGroup.NAME, "failover-timeout", "60000");
       }
       topology.make(group);
       List<ServerProcess> alive =
@@ -125,7 +126,7 @@ final class WhatIfTest {
   private Cli.Outcome commandLine(ServerProcess supervisor) throws IOException {
     try {
       String port = Integer.toString(supervisor.port);
-      return Cli.run(folder, "what-if", "--master", Group.NAME, "--port", port);
+      return Cli.run(folder, "what-if", "--master", ProcessGroup.NAME, "--port", port);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -136,7 +137,8 @@ final class WhatIfTest {
       throws IOException {
     for (ServerProcess supervisor : supervisors) {
       List<RespValue> found =
-          RespClient.elements(ask(supervisor, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", Group.NAME));
+          RespClient.elements(
+              ask(supervisor, "SENTINEL", "GET-MASTER-ADDR-BY-NAME", ProcessGroup.NAME));
       String named = RespClient.text(found.get(0)) + ":" + RespClient.text(found.get(1));
       if (!named.equals(address)) {
         return false;
@@ -150,14 +152,14 @@ final class WhatIfTest {
     long shortest = Long.MAX_VALUE;
     for (ServerProcess supervisor : supervisors) {
       Map<String, String> fields =
-          RespClient.toMap(ask(supervisor, "SENTINEL", "MASTER", Group.NAME));
+          RespClient.toMap(ask(supervisor, "SENTINEL", "MASTER", ProcessGroup.NAME));
       shortest = Math.min(shortest, Long.parseLong(fields.getOrDefault("s-down-time", "0")));
     }
     return shortest;
   }
 
   private static RespValue whatIf(ServerProcess supervisor) throws IOException {
-    return ask(supervisor, "SENTINEL", "WHATIF", Group.NAME);
+    return ask(supervisor, "SENTINEL", "WHATIF", ProcessGroup.NAME);
   }
 
   private static RespValue ask(ServerProcess supervisor, String... words) throws IOException {

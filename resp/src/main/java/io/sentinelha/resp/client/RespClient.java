@@ -68,7 +68,13 @@ public final class RespClient implements AutoCloseable {
    */
   public static RespClient open(int port, int connectMillis, Optional<String> password)
       throws IOException {
-    RespClient client = new RespClient(port, connectMillis);
+    return open(LOOPBACK, port, connectMillis, password);
+  }
+
+  /** The same at another host than loopback. */
+  public static RespClient open(String host, int port, int connectMillis, Optional<String> password)
+      throws IOException {
+    RespClient client = new RespClient(host, port, connectMillis);
     if (password.isPresent() && !text(client.call("AUTH", password.get())).equals("OK")) {
       client.close();
       throw new IOException("server " + port + " does not let us in");

@@ -1,14 +1,18 @@
 package io.sentinelha.cli.demo;
 
 import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.cli.base.ThisProgram;
 import io.sentinelha.cli.demo.DemoTimeline.Moment;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,6 +47,8 @@ import picocli.CommandLine.Spec;
       "  sentinel demo --server valkey-server"
     })
 public final class DemoCommand implements Callable<Integer> {
+
+  private static final int AGREEMENT_MILLIS = 90_000;
 
   @Spec private CommandSpec spec;
 
@@ -96,31 +102,69 @@ public final class DemoCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     DemoServer server = choice.server();
-    Path folder = Files.createTempDirectory("sentinel-demo");
-    try (DemoGroup group = new DemoGroup(folder, server, downAfter, refusedDownAfter)) {
-      out.println("starting 1 master, 2 replicas (" + server.name() + ") and 3 supervisors ...");
-      out.flush();
-      group.start();
-      group.describe().forEach(line -> out.println("  " + line));
+    out.println("starting 1 master, 2 replicas (" + server.name() + ") and 3 supervisors ...");
+    out.flush();
+    Scratch scratch = Scratch.create();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(scratch)));
+    try (ProcessGroup group = ProcessGroup.start(setup(server), scratch.folder())) {
+      group
+          .servers()
+          .forEach(
+              node ->
+                  out.println(
+                      (node.equals(group.primary()) ? "  master     " : "  replica    ")
+                          + node.host()
+                          + ":"
+                          + node.port));
+      group.sentinelAddresses().forEach(address -> out.println("  supervisor " + address));
       boolean worked = failOver(group, out);
       out.println(worked ? "\nit worked" : "\nIT DID NOT WORK");
       out.flush();
       return worked ? 0 : Refusal.FAILED;
+    } catch (IllegalStateException e) {
+      throw new Refusal(Refusal.FAILED, String.valueOf(e.getMessage()));
     }
   }
 
-  private boolean failOver(DemoGroup group, PrintWriter out)
+  /** Also when the user interrupts the demo. The processes go first: they write into the folder. */
+  private static void cleanUp(Scratch scratch) {
+    for (ProcessHandle child : ProcessHandle.current().children().toList()) {
+      child.destroyForcibly();
+      child.onExit().join();
+    }
+    scratch.close();
+  }
+
+  private ProcessGroup.Setup setup(DemoServer server) {
+    return new ProcessGroup.Setup(
+        each(ThisProgram.command()),
+        each(server.command()),
+        downAfter,
+        GroupSettings.DEFAULT.failoverTimeoutMillis(),
+        List.of(
+            "sentinel connection-refused-down-after-milliseconds "
+                + ProcessGroup.NAME
+                + " "
+                + Math.max(0, refusedDownAfter)));
+  }
+
+  private static List<List<String>> each(List<String> program) {
+    return ProcessGroup.alike(Stream.concat(program.stream(), Stream.of("{conf}")).toList());
+  }
+
+  private boolean failOver(ProcessGroup group, PrintWriter out)
       throws IOException, InterruptedException {
-    try (DemoTimeline timeline = new DemoTimeline(group.supervisorPorts());
-        DemoWriter writer = new DemoWriter(group.supervisorPorts())) {
+    List<Integer> supervisors = group.supervisors().stream().map(ServerProcess::port).toList();
+    try (DemoTimeline timeline = new DemoTimeline(supervisors);
+        DemoWriter writer = new DemoWriter(supervisors)) {
       writer.awaitWrites(200);
       out.println("\nwriting; now the master is killed with SIGKILL\n");
       out.flush();
-      int old = group.primaryPort();
+      int old = group.primary().port;
       long killed = System.nanoTime();
-      group.killPrimary();
+      group.primary().killNow();
       DemoWriter.Write first = writer.awaitFirstElsewhere(old, killed);
-      group.awaitAgreement(old);
+      group.awaitSwitch(AGREEMENT_MILLIS);
       List<Moment> moments = timeline.after(killed);
       print(out, "SIGKILL of the master on port " + old, 0);
       tell(out, moments, killed, "+sdown master", "detected: one supervisor finds it down");

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.demo;
 
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ final class DemoTimeline implements AutoCloseable {
 
   DemoTimeline(List<Integer> supervisorPorts) {
     for (int port : supervisorPorts) {
-      RedisClient client = RedisClient.create(DemoGroup.uri(port));
+      RedisClient client = RedisClient.create(RedisURI.create("127.0.0.1", port));
       clients.add(client);
       StatefulRedisPubSubConnection<String, String> connection = client.connectPubSub();
       connection.addListener(

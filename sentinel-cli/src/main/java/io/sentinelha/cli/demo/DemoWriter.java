@@ -7,6 +7,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.group.LocalGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class DemoWriter implements AutoCloseable {
 
   DemoWriter(List<Integer> supervisorPorts) {
     RedisURI.Builder uri =
-        RedisURI.Builder.sentinel("127.0.0.1", supervisorPorts.get(0), DemoGroup.NAME);
+        RedisURI.Builder.sentinel("127.0.0.1", supervisorPorts.get(0), LocalGroup.NAME);
     supervisorPorts
         .subList(1, supervisorPorts.size())
         .forEach(port -> uri.withSentinel("127.0.0.1", port));
@@ -106,7 +107,7 @@ final class DemoWriter implements AutoCloseable {
 
   /** How many acknowledged writes a server does not have. */
   long missingOn(int port) {
-    RedisClient reader = RedisClient.create(DemoGroup.uri(port));
+    RedisClient reader = RedisClient.create(RedisURI.create("127.0.0.1", port));
     try {
       RedisCommands<String, String> node = reader.connect().sync();
       return writes.stream()

@@ -1,4 +1,4 @@
-package io.sentinelha.it.chaos;
+package io.sentinelha.group;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -9,34 +9,33 @@ import java.util.Map;
 import org.testcontainers.DockerClientFactory;
 
 /** The Docker engine of this machine. */
-final class Engine {
+public final class DockerEngine {
 
   /** On everything that a test run makes; the value is the process id of the run. */
-  private static final String OWNER = "io.sentinelha.it.owner";
+  private static final String OWNER = "io.sentinelha.owner";
 
-  private Engine() {}
+  private DockerEngine() {}
 
   /**
    * A client of the engine.
    *
    * @throws IllegalStateException if none answers, with what to do about it
    */
-  static DockerClient client() {
+  public static DockerClient client() {
     if (!DockerClientFactory.instance().isDockerAvailable()) {
       throw new IllegalStateException(
-          "no Docker engine answers: run bin/ensure-docker as root (bin/test does), and then this"
-              + " test again");
+          "no Docker engine answers: start one (in a checkout: bin/ensure-docker, as root)");
     }
     return DockerClientFactory.instance().client();
   }
 
   /** Labels for what this run makes. */
-  static Map<String, String> labels() {
+  public static Map<String, String> labels() {
     return Map.of(OWNER, Long.toString(ProcessHandle.current().pid()));
   }
 
   /** Removes what runs that were killed have left. Those that still work keep theirs. */
-  static void removeLeftovers() {
+  public static void removeLeftovers() {
     DockerClient client = client();
     List<String> any = List.of(OWNER);
     for (Container container :
@@ -53,7 +52,7 @@ final class Engine {
   }
 
   /** Removes a container in whatever state, with its volumes. */
-  static void remove(DockerClient client, String container) {
+  public static void remove(DockerClient client, String container) {
     try {
       client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException e) {

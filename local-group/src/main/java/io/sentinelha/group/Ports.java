@@ -1,4 +1,4 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
 import java.io.IOException;
 import java.net.InetAddress;

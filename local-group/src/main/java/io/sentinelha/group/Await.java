@@ -1,4 +1,4 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -13,7 +13,7 @@ public final class Await {
     boolean holds() throws IOException;
   }
 
-  private static final long PAUSE_NANOS = 5_000_000;
+  private static final long PAUSE_NANOS = 10_000_000;
 
   /** Longer than any server here takes to start and load what it finds. */
   private static final int START_MILLIS = 120_000;
@@ -21,7 +21,7 @@ public final class Await {
   private Await() {}
 
   /** Waits until a server answers and has loaded everything. */
-  static void ready(int port) {
+  public static void ready(int port) {
     until(
         "port " + port + " answers PING",
         START_MILLIS,

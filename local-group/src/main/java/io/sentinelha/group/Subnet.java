@@ -1,4 +1,4 @@
-package io.sentinelha.it.chaos;
+package io.sentinelha.group;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network.Ipam;
@@ -39,7 +39,9 @@ record Subnet(Network network, String prefix) implements AutoCloseable {
         Network.builder()
             .createNetworkCmdModifier(
                 command ->
-                    command.withLabels(Engine.labels()).withIpam(new Ipam().withConfig(range)))
+                    command
+                        .withLabels(DockerEngine.labels())
+                        .withIpam(new Ipam().withConfig(range)))
             .build();
     network.getId(); // It is made when it is first asked for.
     return network;

@@ -1,5 +1,6 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
+import io.sentinelha.core.config.cluster.Variables;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,7 @@ import java.util.concurrent.TimeUnit;
  * A server as a process of its own. Its output goes into a file of its folder. It never outlives
  * this JVM's orderly end.
  */
-public final class ServerProcess implements AutoCloseable {
-
-  private static final int SCREEN = 2_000;
+public final class ServerProcess implements Node {
 
   public final int port;
   private final List<String> command;
@@ -46,7 +45,10 @@ public final class ServerProcess implements AutoCloseable {
 
   private Process launch() throws IOException {
     File out = folder.resolve(name + ".out").toFile();
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // What the environment says about a cluster is not meant for this group.
+    builder.environment().keySet().removeIf(Variables::isPersonal);
+    return builder
         .directory(folder.toFile())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
@@ -57,23 +59,28 @@ public final class ServerProcess implements AutoCloseable {
     return process.pid();
   }
 
+  @Override
   public boolean isAlive() {
     return process.isAlive();
   }
 
-  /**
-   * Says what a server printed last, if it ended.
-   *
-   * @throws IllegalStateException if it ended
-   */
-  void requireAlive() {
-    if (!process.isAlive()) {
-      throw new IllegalStateException(
-          name + " at port " + port + " ended with " + process.exitValue() + ": " + lastOutput());
-    }
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String host() {
+    return LoopbackFiles.HOST;
+  }
+
+  @Override
+  public int port() {
+    return port;
   }
 
   /** SIGKILL: no last words. */
+  @Override
   public void kill() throws InterruptedException {
     process.destroyForcibly();
     process.waitFor();
@@ -111,6 +118,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Starts the same command again after it ended. */
+  @Override
   public void restart() throws IOException, InterruptedException {
     process.waitFor();
     process = launch();
@@ -125,19 +133,10 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Whatever the process printed so far. */
+  @Override
   public String output() throws IOException {
     // It may be in the middle of a character, which a strict reader would take for damage.
     return new String(Files.readAllBytes(folder.resolve(name + ".out")), StandardCharsets.UTF_8);
-  }
-
-  /** The end of {@link #output}, for messages: no more than fits on a screen. */
-  String lastOutput() {
-    try {
-      String all = output();
-      return all.substring(Math.max(0, all.length() - SCREEN));
-    } catch (IOException e) {
-      return "no output can be read: " + e;
-    }
   }
 
   /** CPU time used so far, in milliseconds; user and system together. */

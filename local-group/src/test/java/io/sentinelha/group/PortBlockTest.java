@@ -1,4 +1,4 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * server free that another one is about to start. The claim is a lock of a file, which the system
  * gives back however the process ends.
  */
-final class PortBlock {
+public final class PortBlock {
 
   static final int SIZE = 500;
 

@@ -1,9 +1,12 @@
-package io.sentinelha.bench;
+package io.sentinelha.group;
 
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * One client that writes one key after the other to the primary that the supervisors name. On an
@@ -30,7 +34,7 @@ public final class SentinelWriter implements AutoCloseable {
   private static final int ASKED = 1_000;
 
   private final String prefix;
-  private final List<Integer> supervisors;
+  private final List<InetSocketAddress> supervisors;
   private final long pauseNanos;
   private final int overdueMillis;
   private final List<Acknowledged> acknowledged = new ArrayList<>();
@@ -59,8 +63,28 @@ public final class SentinelWriter implements AutoCloseable {
    *
    * @param overdueMillis how long it waits for an answer before it asks the supervisors anew
    */
-  SentinelWriter(List<Integer> supervisors, String prefix, long pauseNanos, int overdueMillis) {
-    this.supervisors = List.copyOf(supervisors);
+  public SentinelWriter(
+      List<Integer> supervisors, String prefix, long pauseNanos, int overdueMillis) {
+    this(
+        supervisors.stream()
+            .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
+        prefix,
+        pauseNanos,
+        overdueMillis);
+  }
+
+  /** One that writes to a group at a steady rate. */
+  public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause) {
+    this(
+        group.supervisors().stream().map(node -> new InetSocketAddress(node.host(), node.port())),
+        prefix,
+        pause.toNanos(),
+        OVERDUE_MILLIS);
+  }
+
+  private SentinelWriter(
+      Stream<InetSocketAddress> supervisors, String prefix, long pauseNanos, int overdueMillis) {
+    this.supervisors = supervisors.toList();
     this.prefix = prefix;
     this.pauseNanos = pauseNanos;
     this.overdueMillis = overdueMillis;
@@ -71,18 +95,18 @@ public final class SentinelWriter implements AutoCloseable {
   private void run() {
     long sequence = 0;
     long due = System.nanoTime();
-    Optional<Integer> hint = Optional.empty();
+    Optional<InetSocketAddress> hint = Optional.empty();
     while (!stopped) {
-      Optional<Integer> target = hint.isPresent() ? hint : ask();
+      Optional<InetSocketAddress> target = hint.isPresent() ? hint : ask();
       hint = Optional.empty();
       if (target.isEmpty()) {
         LockSupport.parkNanos(POLL_NANOS);
         continue;
       }
-      try (RespClient client = new RespClient(target.get(), CONNECT_MILLIS)) {
+      try (RespClient client = connect(target.get())) {
         while (!stopped && hint.isEmpty()) {
           client.send("SET", key(++sequence), Long.toString(sequence));
-          hint = settle(client, sequence);
+          hint = settle(client, target.get(), sequence);
           // What a late wake-up costs is made up for, a failover is not.
           due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
           LockSupport.parkNanos(due - System.nanoTime());
@@ -95,7 +119,8 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   /** Waits for the answer; gives it up when another primary is named, which is returned. */
-  private Optional<Integer> settle(RespClient client, long sequence) throws IOException {
+  private Optional<InetSocketAddress> settle(RespClient client, InetSocketAddress at, long sequence)
+      throws IOException {
     while (!stopped) {
       try {
         RespValue reply = client.receive(overdueMillis);
@@ -110,8 +135,8 @@ public final class SentinelWriter implements AutoCloseable {
         }
         return Optional.empty();
       } catch (SocketTimeoutException e) {
-        Optional<Integer> named = ask();
-        if (named.isPresent() && named.get() != client.port) {
+        Optional<InetSocketAddress> named = ask();
+        if (named.isPresent() && !named.get().equals(at)) {
           failed("no answer");
           return named;
         }
@@ -126,13 +151,25 @@ public final class SentinelWriter implements AutoCloseable {
     }
   }
 
-  private Optional<Integer> ask() {
+  private Optional<InetSocketAddress> ask() {
     turn = (turn + 1) % supervisors.size();
-    try (RespClient supervisor = new RespClient(supervisors.get(turn), CONNECT_MILLIS)) {
-      return Group.primaryAt(supervisor);
+    try (RespClient supervisor = connect(supervisors.get(turn))) {
+      List<String> words =
+          RespClient.elements(
+                  supervisor.call("SENTINEL", "get-master-addr-by-name", LocalGroup.NAME))
+              .stream()
+              .map(RespClient::text)
+              .toList();
+      return words.size() == 2
+          ? Optional.of(new InetSocketAddress(words.get(0), Integer.parseInt(words.get(1))))
+          : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // Another one is asked the next time.
     }
+  }
+
+  private static RespClient connect(InetSocketAddress to) throws IOException {
+    return new RespClient(to.getHostString(), to.getPort(), CONNECT_MILLIS);
   }
 
   /** The key of a write. */
@@ -146,21 +183,21 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   /** How often a write or a connection failed so far, by what the server or the system said. */
-  Map<String, Long> errors() {
+  public Map<String, Long> errors() {
     synchronized (errors) {
       return Map.copyOf(errors);
     }
   }
 
   /** How many writes were acknowledged so far. */
-  int count() {
+  public int count() {
     synchronized (acknowledged) {
       return acknowledged.size();
     }
   }
 
   /** The write that was acknowledged last. */
-  Optional<Acknowledged> latest() {
+  public Optional<Acknowledged> latest() {
     synchronized (acknowledged) {
       return acknowledged.isEmpty()
           ? Optional.empty()
@@ -191,8 +228,16 @@ public final class SentinelWriter implements AutoCloseable {
 
   /** The acknowledged writes that a server does not have, in their order. */
   public List<Acknowledged> missingOn(int port) throws IOException {
+    return missingOn(LoopbackFiles.HOST, port);
+  }
+
+  public List<Acknowledged> missingOn(Node server) throws IOException {
+    return missingOn(server.host(), server.port());
+  }
+
+  private List<Acknowledged> missingOn(String host, int port) throws IOException {
     List<Acknowledged> missing = new ArrayList<>();
-    try (RespClient client = new RespClient(port, 500)) {
+    try (RespClient client = new RespClient(host, port, 500)) {
       List<Acknowledged> all = acknowledged();
       for (int from = 0; from < all.size(); from += ASKED) {
         List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + ASKED));

@@ -1,10 +1,9 @@
-package io.sentinelha.it.chaos;
+package io.sentinelha.group;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Capability;
 import com.github.dockerjava.api.model.ContainerNetwork;
 import com.github.dockerjava.api.model.ContainerNetwork.Ipam;
-import io.sentinelha.bench.Await;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.Arrays;
@@ -18,7 +17,7 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /** A server in a container of its own, with an address that stays, and what can befall it. */
-final class Node implements AutoCloseable {
+public final class ContainerNode implements Node {
 
   private static final int CONNECT_MILLIS = 500;
   private static final int END_MILLIS = 20_000;
@@ -26,21 +25,32 @@ final class Node implements AutoCloseable {
   /** The file belongs to root, and supervisors, which are somebody else, write into theirs. */
   private static final int WRITABLE = 0666;
 
-  final String name;
-  final String address;
-  final int port;
+  public final String name;
+  public final String address;
+  public final int port;
   private final GenericContainer<?> container;
   private final String networkImage;
+  private final Subnet subnet;
+  private boolean isPaused;
+  private boolean isUnplugged;
 
   /** Shares the network stack, to change its rules; made when it is first needed. */
   private Optional<GenericContainer<?>> rules = Optional.empty();
 
   /** A server that is not started yet. */
-  Node(String name, Images images, String image, Subnet subnet, int host, int port, Conf conf) {
+  ContainerNode(
+      String name,
+      String networkImage,
+      String image,
+      Subnet subnet,
+      int host,
+      int port,
+      Conf conf) {
     this.name = name;
     this.address = subnet.address(host);
     this.port = port;
-    this.networkImage = images.network();
+    this.networkImage = networkImage;
+    this.subnet = subnet;
     this.container =
         labelled(image)
             .withNetwork(subnet.network())
@@ -55,29 +65,49 @@ final class Node implements AutoCloseable {
 
   private static GenericContainer<?> labelled(String image) {
     GenericContainer<?> made = new GenericContainer<>(DockerImageName.parse(image));
-    made.withLabels(Engine.labels());
+    made.withLabels(DockerEngine.labels());
     return made;
   }
 
-  GenericContainer<?> container() {
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public String host() {
+    return address;
+  }
+
+  @Override
+  public int port() {
+    return port;
+  }
+
+  @Override
+  public boolean isAlive() {
+    return container.isRunning();
+  }
+
+  public GenericContainer<?> container() {
     return container;
   }
 
-  RespClient connect() throws IOException {
+  public RespClient connect() throws IOException {
     return new RespClient(address, port, CONNECT_MILLIS);
   }
 
-  Map<String, String> replication() throws IOException {
+  public Map<String, String> replication() throws IOException {
     try (RespClient client = connect()) {
       return RespClient.info(client.call("INFO", "replication"));
     }
   }
 
-  boolean isPrimary() throws IOException {
+  public boolean isPrimary() throws IOException {
     return "master".equals(replication().get("role"));
   }
 
-  boolean isFollowing(Node primary) throws IOException {
+  public boolean isFollowing(ContainerNode primary) throws IOException {
     Map<String, String> info = replication();
     return "slave".equals(info.get("role"))
         && primary.address.equals(info.get("master_host"))
@@ -85,37 +115,52 @@ final class Node implements AutoCloseable {
   }
 
   /** Everything that it printed so far. */
-  String log() {
+  @Override
+  public String output() {
     return container.getLogs();
   }
 
   /** SIGKILL. */
-  void kill() {
+  @Override
+  public void kill() {
     docker().killContainerCmd(id()).exec();
     awaitEnd();
   }
 
+  /** SIGTERM, and waits for the end. */
+  public void terminate() {
+    docker().stopContainerCmd(id()).withTimeout(END_MILLIS / 1_000).exec();
+  }
+
   /** Waits until its process has ended, whoever ended it. */
-  void awaitEnd() {
+  public void awaitEnd() {
     Await.until(name + " has ended", END_MILLIS, () -> !container.isRunning());
   }
 
   /** Starts it again after its end. */
-  void start() {
+  @Override
+  public void restart() {
+    // Its new life has a new network stack, without rules.
+    rules.ifPresent(GenericContainer::stop);
+    rules = Optional.empty();
+    isPaused = false;
     docker().startContainerCmd(id()).exec();
   }
 
   /** Nothing of it runs, and all its connections stay open. */
-  void pause() {
+  public void pause() {
+    isPaused = true;
     docker().pauseContainerCmd(id()).exec();
   }
 
-  void unpause() {
+  public void unpause() {
+    isPaused = false;
     docker().unpauseContainerCmd(id()).exec();
   }
 
   /** Pulls the cable out. */
-  void unplug(Subnet subnet) {
+  public void unplug() {
+    isUnplugged = true;
     docker()
         .disconnectFromNetworkCmd()
         .withContainerId(id())
@@ -124,7 +169,8 @@ final class Node implements AutoCloseable {
   }
 
   /** Puts the cable back; the address is the same. */
-  void plug(Subnet subnet) {
+  public void plug() {
+    isUnplugged = false;
     Ipam fixed = new Ipam().withIpv4Address(address);
     docker()
         .connectToNetworkCmd()
@@ -135,13 +181,31 @@ final class Node implements AutoCloseable {
   }
 
   /** Drops all packets from and to other nodes; whoever else talks to this one still can. */
-  void cutFrom(Node... others) throws IOException, InterruptedException {
+  public void cutFrom(ContainerNode... others) throws IOException, InterruptedException {
     rule("-I", "INPUT", "-s", addresses(others), "-j", "DROP");
     rule("-I", "OUTPUT", "-d", addresses(others), "-j", "DROP");
   }
 
+  /** A one-way partition: it cannot call these nodes, but they can call it. */
+  public void blockCallsTo(ContainerNode... others) throws IOException, InterruptedException {
+    for (ContainerNode other : others) {
+      rule(
+          "-I",
+          "OUTPUT",
+          "-d",
+          other.address,
+          "-p",
+          "tcp",
+          "--dport",
+          Integer.toString(other.port),
+          "-j",
+          "DROP");
+    }
+  }
+
   /** Drops packets from other nodes at random. */
-  void losePacketsFrom(double share, Node... others) throws IOException, InterruptedException {
+  public void losePacketsFrom(double share, ContainerNode... others)
+      throws IOException, InterruptedException {
     rule(
         "-I",
         "INPUT",
@@ -157,12 +221,20 @@ final class Node implements AutoCloseable {
         "DROP");
   }
 
-  /** Lets all packets through again. */
-  void heal() throws IOException, InterruptedException {
-    rule("-F");
+  /** Undoes a pause and every fault of its network. */
+  public void heal() throws IOException, InterruptedException {
+    if (isPaused && isAlive()) {
+      unpause();
+    }
+    if (isUnplugged) {
+      plug();
+    }
+    if (rules.isPresent()) {
+      rule("-F");
+    }
   }
 
-  private static String addresses(Node... nodes) {
+  private static String addresses(ContainerNode... nodes) {
     return Arrays.stream(nodes).map(node -> node.address).collect(Collectors.joining(","));
   }
 
@@ -195,7 +267,7 @@ final class Node implements AutoCloseable {
   }
 
   private static DockerClient docker() {
-    return Engine.client();
+    return DockerEngine.client();
   }
 
   @Override

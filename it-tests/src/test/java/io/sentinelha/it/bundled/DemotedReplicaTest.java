@@ -1,0 +1,36 @@
+package io.sentinelha.it.bundled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.client.RespClient;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** By this figure the choice of a replica tells a promotion in vain from a restarted master. */
+final class DemotedReplicaTest {
+
+  @Test
+  void bothKindsOfServerForgetTheirLinkWhenPromoted(@TempDir Path folder) throws Exception {
+    List<String> redis = ProcessGroup.REDIS_SERVERS.get(0);
+    List<List<String>> servers =
+        List.of(redis, redis, List.of(Product.launcher(), "server", "{conf}"));
+    try (ProcessGroup group =
+        ProcessGroup.start(new ProcessGroup.Setup(List.of(), servers, 1, 1, List.of()), folder)) {
+      group.primary().kill();
+      for (ServerProcess replica : group.servers().subList(1, 3)) {
+        try (RespClient client = group.connect(replica)) {
+          client.call("REPLICAOF", "NO", "ONE");
+          client.call("REPLICAOF", "127.0.0.1", "" + group.primary().port);
+
+          assertThat(RespClient.info(client.call("INFO", "replication")))
+              .containsEntry("master_link_down_since_seconds", "-1");
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package io.sentinelha.group;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A group with a container for each node, through Testcontainers, so that its network can fail. The
+ * test must reach container addresses directly, as it does on Linux with a local engine.
+ */
+public final class ContainerGroup extends LocalGroup<ContainerNode> {
+
+  /** With this line the supervisors know the servers by name, and not by address. */
+  public static final String BY_NAME = "sentinel resolve-hostnames yes";
+
+  private static final int SERVER_PORT = 6379;
+  private static final int SUPERVISOR_PORT = 26379;
+  private static final int FIRST_SERVER = 11;
+  private static final int FIRST_SUPERVISOR = 21;
+
+  /**
+   * What runs in the containers.
+   *
+   * @param supervisor an image of this product
+   * @param server the same for the bundled server, or one that has redis-server
+   * @param network any image with iptables and sleep, for faults of the network
+   */
+  public record Images(String supervisor, String server, String network) {}
+
+  private final Subnet subnet = Subnet.create();
+  private final Images images;
+  private final Consumer<ContainerNode> beforeStart;
+
+  private ContainerGroup(
+      Images images, GroupSettings settings, Consumer<ContainerNode> beforeStart) {
+    super(settings);
+    this.images = images;
+    this.beforeStart = beforeStart;
+  }
+
+  /** Returns when the group is healthy. */
+  public static ContainerGroup start(Images images, GroupSettings settings) throws IOException {
+    return start(images, settings, node -> {});
+  }
+
+  /** The same, with a chance to give each container mounts, limits or variables. */
+  public static ContainerGroup start(
+      Images images, GroupSettings settings, Consumer<ContainerNode> beforeStart)
+      throws IOException {
+    DockerEngine.removeLeftovers();
+    ContainerGroup group = new ContainerGroup(images, settings, beforeStart);
+    group.open(NODES);
+    return group;
+  }
+
+  @Override
+  ContainerNode startServer(int index) {
+    return server(index, FIRST_SERVER + index);
+  }
+
+  @Override
+  ContainerNode startSupervisor(int index) {
+    return supervisor(index, FIRST_SUPERVISOR + index);
+  }
+
+  /**
+   * Cuts these nodes off from all the others, until {@link #heal}. The test still reaches both
+   * sides.
+   */
+  public void partition(ContainerNode... side) throws IOException, InterruptedException {
+    ContainerNode[] others =
+        nodes().stream()
+            .filter(node -> !List.of(side).contains(node))
+            .toArray(ContainerNode[]::new);
+    for (ContainerNode node : side) {
+      node.cutFrom(others);
+    }
+  }
+
+  @Override
+  public void heal() throws IOException, InterruptedException {
+    for (ContainerNode node : nodes()) {
+      node.heal();
+    }
+    super.heal();
+  }
+
+  /** Starts a node anew, without its files, with the same name at another address. */
+  public ContainerNode replace(ContainerNode old) {
+    old.close();
+    boolean isServer = servers.contains(old);
+    List<ContainerNode> kind = isServer ? servers : supervisors;
+    int index = kind.indexOf(old);
+    kind.set(
+        index,
+        isServer
+            ? server(index, FIRST_SERVER + NODES + index)
+            : supervisor(index, FIRST_SUPERVISOR + NODES + index));
+    return kind.get(index);
+  }
+
+  private boolean isByName() {
+    return settings.supervisorLines().contains(BY_NAME);
+  }
+
+  private ContainerNode server(int index, int host) {
+    List<String> lines = new ArrayList<>(List.of("dir /data", "protected-mode no"));
+    lines.addAll(settings.server(index, subnet.address(FIRST_SERVER) + " " + SERVER_PORT));
+    if (isByName()) {
+      lines.add("replica-announce-ip redis" + index);
+    }
+    String program = images.server.equals(images.supervisor) ? "server" : "redis-server";
+    return launch(
+        "redis" + index,
+        images.server,
+        host,
+        SERVER_PORT,
+        conf(program, "/data/redis.conf", lines));
+  }
+
+  private ContainerNode supervisor(int index, int host) {
+    String master = (isByName() ? "redis0" : subnet.address(FIRST_SERVER)) + " " + SERVER_PORT;
+    return launch(
+        "supervisor" + index,
+        images.supervisor,
+        host,
+        SUPERVISOR_PORT,
+        conf("run", "/data/sentinel.conf", settings.supervisor(index, master)));
+  }
+
+  private static ContainerNode.Conf conf(String program, String file, List<String> lines) {
+    return new ContainerNode.Conf(file, String.join("\n", lines) + "\n", List.of(program, file));
+  }
+
+  private ContainerNode launch(
+      String name, String image, int host, int port, ContainerNode.Conf conf) {
+    ContainerNode node = new ContainerNode(name, images.network, image, subnet, host, port, conf);
+    beforeStart.accept(node);
+    node.container().start();
+    return node;
+  }
+
+  /** Waits until some supervisors name the same new primary, and returns it. */
+  public ContainerNode awaitOtherPrimary(ContainerNode old, int millis, ContainerNode... asked) {
+    Await.until(
+        "a primary other than " + old.name,
+        millis,
+        () -> {
+          ContainerNode first = masterAt(asked[0]);
+          boolean agreed = !first.equals(old);
+          for (ContainerNode supervisor : asked) {
+            agreed &= masterAt(supervisor).equals(first);
+          }
+          return agreed && first.isPrimary();
+        });
+    try {
+      return masterAt(asked[0]);
+    } catch (IOException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public ContainerNode awaitOtherPrimary(ContainerNode old, int millis) {
+    return awaitOtherPrimary(old, millis, supervisors.toArray(ContainerNode[]::new));
+  }
+
+  @Override
+  public void close() {
+    nodes().parallelStream().forEach(Node::close);
+    subnet.close();
+  }
+}

@@ -1,0 +1,118 @@
+package io.sentinelha.group;
+
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Tells whether a group is whole, and if a wait fails, why it is not. */
+final class GroupHealth {
+
+  private static final int LOG_CHARACTERS = 3_000;
+
+  private final LocalGroup<?> group;
+
+  GroupHealth(LocalGroup<?> group) {
+    this.group = group;
+  }
+
+  void await(String what, int millis, Await.Condition condition) {
+    try {
+      Await.until(what, millis, condition);
+    } catch (IllegalStateException e) {
+      throw new IllegalStateException(
+          e.getMessage()
+              + group.supervisors.stream().map(GroupHealth::endOfLog).collect(Collectors.joining()),
+          e);
+    }
+  }
+
+  /**
+   * Returns true if all is well.
+   *
+   * @throws IOException with what is wrong for now
+   * @throws IllegalStateException if a node has ended, so that waiting is of no use
+   */
+  boolean check(Node master) throws IOException {
+    for (Node server : group.servers) {
+      try (RespClient client = connect(server)) {
+        Map<String, String> info = RespClient.info(client.call("INFO", "replication"));
+        require(
+            server,
+            info,
+            server.equals(master)
+                ? Map.of("role", "master")
+                : Map.of(
+                    "master_host",
+                    master.host(),
+                    "master_port",
+                    "" + master.port(),
+                    "master_link_status",
+                    "up"));
+      }
+    }
+    for (Node supervisor : group.supervisors) {
+      checkSupervisor(supervisor, master);
+    }
+    return true;
+  }
+
+  private void checkSupervisor(Node supervisor, Node master) throws IOException {
+    try (RespClient client = connect(supervisor)) {
+      require(
+          supervisor,
+          RespClient.toMap(client.call("SENTINEL", "MASTER", LocalGroup.NAME)),
+          Map.of(
+              "ip",
+              master.host(),
+              "port",
+              "" + master.port(),
+              "flags",
+              "master",
+              "num-slaves",
+              "" + (group.servers.size() - 1),
+              "num-other-sentinels",
+              "" + (group.supervisors.size() - 1)));
+      for (RespValue replica :
+          RespClient.elements(client.call("SENTINEL", "SLAVES", LocalGroup.NAME))) {
+        require(
+            supervisor,
+            RespClient.toMap(replica),
+            Map.of("flags", "slave", "master-link-status", "ok"));
+      }
+      for (RespValue peer :
+          RespClient.elements(client.call("SENTINEL", "SENTINELS", LocalGroup.NAME))) {
+        require(supervisor, RespClient.toMap(peer), Map.of("flags", "sentinel"));
+      }
+    }
+  }
+
+  private RespClient connect(Node node) throws IOException {
+    try {
+      return group.connect(node);
+    } catch (IOException e) {
+      if (!node.isAlive()) {
+        throw new IllegalStateException(node.name() + " has ended" + endOfLog(node), e);
+      }
+      throw e;
+    }
+  }
+
+  private static void require(Node node, Map<String, String> told, Map<String, String> wanted)
+      throws IOException {
+    if (!told.entrySet().containsAll(wanted.entrySet())) {
+      throw new IOException(node.name() + " should say " + wanted + " but says " + told);
+    }
+  }
+
+  private static String endOfLog(Node node) {
+    String heading = "\n--- " + node.name() + " at " + node.host() + ":" + node.port() + "\n";
+    try {
+      String all = node.output();
+      return heading + all.substring(Math.max(0, all.length() - LOG_CHARACTERS));
+    } catch (IOException e) {
+      return heading + "its log cannot be read: " + e;
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.sentinelha.group;
+
+import io.sentinelha.core.config.ConfigFile;
+import io.sentinelha.core.config.ConfigSource;
+import io.sentinelha.core.config.ServerSettings;
+import io.sentinelha.core.runtime.Supervisor;
+import io.sentinelha.core.runtime.SupervisorObserver;
+import io.sentinelha.server.DataServer;
+import io.sentinelha.server.config.ServerConfig;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/**
+ * Bundled servers and supervisors inside this JVM, on real sockets. Needs nothing installed. Their
+ * log goes to the application's SLF4J.
+ */
+public final class JvmGroup extends LocalGroup<Node> {
+
+  private final Scratch scratch;
+  private final LoopbackFiles files;
+
+  private JvmGroup(GroupSettings settings) throws IOException {
+    super(settings);
+    scratch = Scratch.create();
+    files = new LoopbackFiles(scratch.folder(), settings, NODES);
+  }
+
+  public static JvmGroup start() throws IOException {
+    return start(GroupSettings.DEFAULT);
+  }
+
+  /** Returns when the group is healthy. */
+  public static JvmGroup start(GroupSettings settings) throws IOException {
+    JvmGroup group = new JvmGroup(settings);
+    group.open(NODES);
+    return group;
+  }
+
+  @Override
+  Node startServer(int index) throws IOException {
+    return JvmNode.start(
+        files.writeServer(index),
+        (conf, end) ->
+            DataServer.start(ServerConfig.of(List.of(conf)), status -> end.run())::close);
+  }
+
+  @Override
+  Node startSupervisor(int index) throws IOException {
+    return JvmNode.start(
+        files.writeSupervisor(index),
+        (conf, end) -> {
+          ConfigFile file =
+              ConfigFile.open(ConfigSource.fromArguments(List.of(conf)), Supervisor::newId);
+          return Supervisor.start(file, SupervisorObserver.NONE, new Owner(end))::close;
+        });
+  }
+
+  /** A supervisor that wants to end the process ends only itself. */
+  private record Owner(Runnable end) implements Supervisor.Owner {
+    @Override
+    public String version() {
+      return "embedded";
+    }
+
+    @Override
+    public void shutDown() {
+      end.run();
+    }
+
+    @Override
+    public IntConsumer exit() {
+      return status -> end.run();
+    }
+
+    @Override
+    public Consumer<ServerSettings.LogLevel> logLevel() {
+      return level -> {};
+    }
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    scratch.close();
+  }
+}

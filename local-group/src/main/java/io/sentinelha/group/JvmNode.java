@@ -1,0 +1,78 @@
+package io.sentinelha.group;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/** A node that runs on threads of this JVM. */
+final class JvmNode implements Node {
+
+  /** Starts one life of a node, and returns what ends it. */
+  interface Launcher {
+    Runnable launch(String conf, Runnable whenItWantsToEnd) throws Exception;
+  }
+
+  private final LoopbackFiles.Place place;
+  private final Launcher launcher;
+  private Optional<Runnable> stop = Optional.empty();
+
+  private JvmNode(LoopbackFiles.Place place, Launcher launcher) {
+    this.place = place;
+    this.launcher = launcher;
+  }
+
+  static JvmNode start(LoopbackFiles.Place place, Launcher launcher) throws IOException {
+    JvmNode node = new JvmNode(place, launcher);
+    node.restart();
+    return node;
+  }
+
+  @Override
+  public String name() {
+    return place.name();
+  }
+
+  @Override
+  public String host() {
+    return LoopbackFiles.HOST;
+  }
+
+  @Override
+  public int port() {
+    return place.port();
+  }
+
+  @Override
+  public synchronized boolean isAlive() {
+    return stop.isPresent();
+  }
+
+  @Override
+  public synchronized void kill() {
+    stop.ifPresent(Runnable::run);
+    stop = Optional.empty();
+  }
+
+  @Override
+  public synchronized void restart() throws IOException {
+    kill();
+    try {
+      // Not on the node's own thread, for which the end waits.
+      stop =
+          Optional.of(
+              launcher.launch(
+                  place.conf().toString(), () -> new Thread(this::kill, "end").start()));
+    } catch (Exception e) {
+      throw new IOException(name() + " cannot start: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public String output() {
+    return "(see the log of this JVM)";
+  }
+
+  @Override
+  public void close() {
+    kill();
+  }
+}

@@ -1,0 +1,200 @@
+package io.sentinelha.group;
+
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A real master with two replicas and its supervisors, for tests. Start one as {@link JvmGroup},
+ * {@link ProcessGroup} or {@link ContainerGroup}. A wait that takes too long throws an {@link
+ * IllegalStateException} with the reason and the end of each supervisor's log.
+ */
+public abstract class LocalGroup<N extends Node> implements AutoCloseable {
+
+  /** The name under which the master is watched. */
+  public static final String NAME = "mymaster";
+
+  public static final int NODES = 3;
+
+  static final int PATIENCE_MILLIS = 120_000;
+  private static final int CONNECT_MILLIS = 500;
+
+  final GroupSettings settings;
+  final List<N> servers = new CopyOnWriteArrayList<>();
+  final List<N> supervisors = new CopyOnWriteArrayList<>();
+  final GroupHealth health = new GroupHealth(this);
+
+  LocalGroup(GroupSettings settings) {
+    this.settings = settings;
+  }
+
+  /** Starts a data node; node 0 is the master of the others. */
+  abstract N startServer(int index) throws IOException;
+
+  abstract N startSupervisor(int index) throws IOException;
+
+  /** Replicas are linked first, so that the supervisors find them in the master's first report. */
+  final void open(int supervisorCount) throws IOException {
+    try {
+      for (int i = 0; i < NODES; i++) {
+        servers.add(startServer(i));
+      }
+      health.await("the replicas are linked", PATIENCE_MILLIS, () -> health.check(servers.get(0)));
+      for (int i = 0; i < supervisorCount; i++) {
+        supervisors.add(startSupervisor(i));
+      }
+      awaitHealthy(servers.get(0));
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  public final List<N> servers() {
+    return List.copyOf(servers);
+  }
+
+  public final List<N> supervisors() {
+    return List.copyOf(supervisors);
+  }
+
+  public final Optional<GroupSettings.Secrets> secrets() {
+    return settings.secrets();
+  }
+
+  /** A connection to a node, logged in. */
+  public final RespClient connect(Node node) throws IOException {
+    Optional<String> password =
+        secrets()
+            .map(s -> supervisors.stream().anyMatch(node::equals) ? s.supervisor() : s.server());
+    return RespClient.open(node.host(), node.port(), CONNECT_MILLIS, password);
+  }
+
+  /** {@code redis://host:port} of the present master. */
+  public final URI masterUri() {
+    return URI.create("redis://" + address(master()));
+  }
+
+  /** For a client that asks the supervisors, in the form that Lettuce reads. */
+  public final String sentinelUri() {
+    return "redis-sentinel://" + String.join(",", sentinelAddresses()) + "#" + NAME;
+  }
+
+  /** {@code host:port} of each supervisor. */
+  public final List<String> sentinelAddresses() {
+    return supervisors.stream().map(LocalGroup::address).toList();
+  }
+
+  private static String address(Node node) {
+    return node.host() + ":" + node.port();
+  }
+
+  /** The data node that a majority of the supervisors name; waits until there is one. */
+  public final N master() {
+    return awaitMaster("a majority names one master", node -> true);
+  }
+
+  /** Waits until a majority names another master, and returns that. */
+  public final N awaitFailover(N former) {
+    return awaitMaster("a master other than " + former.name(), node -> !node.equals(former));
+  }
+
+  private N awaitMaster(String what, Predicate<N> isWanted) {
+    List<N> found = new ArrayList<>();
+    health.await(
+        what,
+        PATIENCE_MILLIS,
+        () -> namedByMajority().filter(isWanted).map(found::add).isPresent());
+    return found.get(0);
+  }
+
+  private Optional<N> namedByMajority() {
+    List<N> named = supervisors.stream().flatMap(this::wordOf).toList();
+    return named.stream()
+        .filter(n -> 2 * Collections.frequency(named, n) > supervisors.size())
+        .findFirst();
+  }
+
+  private Stream<N> wordOf(N supervisor) {
+    try {
+      return Stream.of(masterAt(supervisor));
+    } catch (IOException e) {
+      return Stream.empty();
+    }
+  }
+
+  /** The data node that one supervisor names. */
+  public final N masterAt(Node supervisor) throws IOException {
+    try (RespClient client = connect(supervisor)) {
+      String named =
+          RespClient.elements(client.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME)).stream()
+              .map(RespClient::text)
+              .collect(Collectors.joining(":"));
+      return servers.stream()
+          .filter(server -> address(server).equals(named))
+          .findFirst()
+          .orElseThrow(() -> new IOException(named + " is none of the data nodes"));
+    }
+  }
+
+  /** Kills the master and returns it, without waiting for the failover. */
+  public final N killMaster() throws InterruptedException {
+    N master = master();
+    master.kill();
+    return master;
+  }
+
+  /**
+   * Changes the master without losing a write, and returns the new one.
+   *
+   * @throws IOException with the supervisor's reason if it refuses
+   */
+  public final N switchover() throws IOException {
+    N former = master();
+    try (RespClient client =
+        connect(supervisors.stream().filter(Node::isAlive).findFirst().orElseThrow())) {
+      client.send("SENTINEL", "SWITCHOVER", NAME);
+      if (client.receive(PATIENCE_MILLIS) instanceof RespValue.ErrorReply refusal) {
+        throw new IOException(refusal.message());
+      }
+    }
+    return awaitFailover(former);
+  }
+
+  /** Undoes every fault, starts what has ended, and waits until the group is healthy. */
+  public void heal() throws IOException, InterruptedException {
+    for (N node : nodes()) {
+      if (!node.isAlive()) {
+        node.restart();
+      }
+    }
+    health.await(
+        "the group is healthy", PATIENCE_MILLIS, () -> health.check(masterAt(supervisors.get(0))));
+  }
+
+  /**
+   * Waits until all supervisors name this master and see everybody, and both replicas follow it.
+   */
+  public final void awaitHealthy(N master) {
+    health.await("the group is healthy", PATIENCE_MILLIS, () -> health.check(master));
+  }
+
+  /** The supervisors, then the data nodes. */
+  public final List<N> nodes() {
+    return Stream.concat(supervisors.stream(), servers.stream()).toList();
+  }
+
+  @Override
+  public void close() {
+    nodes().forEach(Node::close);
+  }
+}

@@ -1,0 +1,62 @@
+package io.sentinelha.group;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Ports and configuration files of a group on loopback, a folder for each node. */
+final class LoopbackFiles {
+
+  static final String HOST = "127.0.0.1";
+
+  /** Where one node lives. */
+  record Place(String name, int port, Path home, Path conf) {}
+
+  private final Path folder;
+  private final GroupSettings settings;
+  private final List<Integer> ports;
+
+  LoopbackFiles(Path folder, GroupSettings settings, int supervisors) {
+    this.folder = folder.toAbsolutePath();
+    this.settings = settings;
+    this.ports = Ports.free(LocalGroup.NODES + supervisors);
+  }
+
+  int firstMasterPort() {
+    return ports.get(0);
+  }
+
+  Place writeServer(int index) throws IOException {
+    return write(
+        place("server" + index, index, "server.conf"),
+        settings.server(index, HOST + " " + firstMasterPort()));
+  }
+
+  Place writeSupervisor(int index) throws IOException {
+    return write(supervisor(index), settings.supervisor(index, HOST + " " + firstMasterPort()));
+  }
+
+  Place supervisor(int index) {
+    return place("supervisor" + index, LocalGroup.NODES + index, "sentinel.conf");
+  }
+
+  private Place place(String name, int number, String file) {
+    return new Place(
+        name, ports.get(number), folder.resolve(name), folder.resolve(name).resolve(file));
+  }
+
+  private static Place write(Place place, List<String> more) throws IOException {
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "port " + place.port,
+                "bind " + HOST,
+                "dir '" + place.home.toString().replace("'", "\\'") + "'"));
+    lines.addAll(more);
+    Files.createDirectories(place.home);
+    Files.write(place.conf, lines);
+    return place;
+  }
+}

@@ -1,0 +1,30 @@
+package io.sentinelha.group;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** A temporary folder that goes with all that is in it. */
+public record Scratch(Path folder) implements AutoCloseable {
+
+  public static Scratch create() throws IOException {
+    return new Scratch(Files.createTempDirectory("sentinel-ha"));
+  }
+
+  @Override
+  public synchronized void close() {
+    if (!Files.exists(folder)) {
+      return;
+    }
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(path);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
