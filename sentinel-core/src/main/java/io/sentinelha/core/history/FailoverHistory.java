@@ -52,7 +52,7 @@ public final class FailoverHistory implements AutoCloseable {
   private final HistoryFile file;
   private final LongSupplier offset;
   private final Bounds bounds;
-  private final ObjectMapper mapper = new ObjectMapper();
+
   private final Thread thread = new Thread(this::run, "failover-history");
 
   private final Lock lock = new ReentrantLock();
@@ -89,7 +89,7 @@ public final class FailoverHistory implements AutoCloseable {
 
   private void load(byte[] content) {
     try {
-      JsonNode accounts = mapper.readTree(content).path(ACCOUNTS);
+      JsonNode accounts = new ObjectMapper().readTree(content).path(ACCOUNTS);
       if (!accounts.isArray()) {
         throw new IOException("it is no list of accounts");
       }

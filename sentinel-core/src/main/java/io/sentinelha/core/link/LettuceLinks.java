@@ -107,7 +107,7 @@ public final class LettuceLinks implements Links {
             settings.addresses(),
             (name, address) -> sink.accept(new Event.LookedUp(name, address)));
     this.turnstile = new Turnstile(resources.timer(), this::sound);
-    this.client = RedisClient.create(resources);
+    this.client = new DispatchOnlyClient(resources);
     client.setOptions(
         ClientOptions.builder()
             .autoReconnect(false)
