@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help build fmt check test it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
-	sync-faults docs clean
+	sync-faults dist chaos docs clean
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -17,6 +17,9 @@ help: ## list the targets
 
 build: ## compile everything and make sentinel-cli/target/sentinel.jar, without tests
 	$(MVN) package -DskipTests
+
+dist: ## the release archive, the Debian package and the image, into target/dist
+	bin/dist
 
 fmt: ## format the sources (google-java-format; needs JDK 17 to 24)
 	$(MVN) -q spotless:apply
@@ -43,6 +46,9 @@ explore: ## fresh worlds, then fresh commands against redis-server; SECONDS_EACH
 
 mutations: ## the table of deliberate faults in the rules, and how many seeds find each
 	bin/sim --mutations
+
+chaos: ## random faults in containers for MINUTES (default 30) from SEED (default 1)
+	$(MVN) package -pl it-tests -am -Dtest=SeededChaosTest -Dchaos.minutes=$(or $(MINUTES),30) -Dchaos.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
 
 demo: ## one failover on this machine, with figures
 	bin/sentinel demo

@@ -23,7 +23,7 @@ x-sentinel: &sentinel
     dockerfile: deploy/Dockerfile
     args:
       BUILD_BASE: ${BUILD_BASE:-eclipse-temurin:25-jdk}
-      BASE: ${BASE:-debian:12-slim}
+      BASE: ${BASE:-scratch}
   command: [run, /etc/sentinel.conf, --state-dir, /data]
   volumes: [./compose/sentinel.conf:/etc/sentinel.conf:ro]
   restart: unless-stopped
