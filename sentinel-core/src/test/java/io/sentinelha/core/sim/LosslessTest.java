@@ -104,4 +104,26 @@ final class LosslessTest {
         () -> world.servers().stream().filter(DataServer::isLinked).count() == 2,
         30_000);
   }
+
+  @Test
+  void aPromotionWhoseLeaderDiedIsCompletedWithoutTheFormerPrimary() {
+    settle();
+    world.data(1).kill();
+    for (int millis = 0;
+        millis < 10_000 && !world.data(2).isPrimary() && !world.data(3).isPrimary();
+        millis++) {
+      world.run(1);
+    }
+    DataServer promoted = world.data(world.data(2).isPrimary() ? 2 : 3);
+    world.supervisors().stream()
+        .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
+        .forEach(Supervisor::kill);
+
+    world.until(
+        "the other follows it",
+        () -> world.servers().stream().anyMatch(DataServer::isLinked),
+        60_000);
+
+    assertThat(promoted.isPrimary()).isTrue();
+  }
 }

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
+import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -287,6 +288,10 @@ public final class Election {
             || primary.failover() instanceof Failover.Selecting
             || primary.failover() instanceof Failover.Ordering;
     if (reversible) {
+      if (primary.switchover.isPresent() && !ctx.release.isFirst()) {
+        // A server has one pause for all: ending ours would end the other's. It runs out by itself.
+        primary.handover = Handover.NONE;
+      }
       notElected(ctx, primary, "gave way to another candidate, in epoch " + later);
     }
     primary.candidacy.leaveTo(candidate, ctx.now);

@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Event.FenceAnswered;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
@@ -13,6 +14,7 @@ import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Sees to it that whoever is promoted has every write that a primary has acknowledged when k of its
@@ -73,7 +75,7 @@ public final class Lossless {
   }
 
   private static List<DataNode> cutOff(WatchedPrimary primary, long epoch) {
-    return primary.replicas().stream().filter(r -> r.cutOff.isIn(epoch)).toList();
+    return primary.replicas().stream().filter(r -> r.cutOff.isIn(epoch) || isSuccessor(r)).toList();
   }
 
   /** How many must be cut off: all but k−1 of those that may have confirmed writes. */
@@ -124,7 +126,64 @@ public final class Lossless {
 
   private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
     int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
-    return doubt < 0 || (doubt == 0 && other.offset > best.offset);
+    return doubt < 0
+        || (doubt == 0 && other.offset > best.offset)
+        || (doubt > 0 && !best.keepsMore && mayBeNewer(other, best, c));
+  }
+
+  /**
+   * Whether a replica's stream may be one that the primary began in restarts that were not seen
+   * here.
+   */
+  private static boolean mayBeNewer(DataNode other, DataNode best, Circumstances c) {
+    boolean isUnexplained =
+        ReplicaSelection.isLinkedLately(other)
+            && ReplicaSelection.kinship(other, c).equals(Optional.of(History.Kinship.FOREIGN))
+            && other.primary.node().comeback.lost(other.primary).isEmpty();
+    if (!isUnexplained) {
+      return false;
+    }
+    History theirs = other.history.orElseThrow();
+    History known = c.lineage().orElseThrow();
+    return !theirs.id().equals(known.previousId())
+        && (theirs.forkedAt() < 0
+            ? other.offset > best.offset
+            : theirs.forkedAt() >= known.forkedAt());
+  }
+
+  /**
+   * Whether an earlier leader has promoted this replica, and it has all of the primary's stream
+   * that anybody is known to have. It cannot be fenced, but follows nobody, and is the one to
+   * choose.
+   */
+  static boolean isSuccessor(DataNode replica) {
+    WatchedPrimary primary = replica.primary;
+    if (!primary.settings.isLossless()
+        || replica.reportedRole != Role.PRIMARY
+        || replica.isDown()
+        || !primary.isDown()
+        || replica.history.isEmpty()
+        || primary.node().history.isEmpty()) {
+      return false;
+    }
+    History own = replica.history.get();
+    String stream = primary.node().history.get().id();
+    return own.id().equals(stream)
+        ? primary.node().follows.equals(Optional.of(replica.address))
+        : own.previousId().equals(stream)
+            && primary.nodes().stream()
+                .filter(node -> node != replica && node != primary.node())
+                .allMatch(node -> isCoveredBy(own, node));
+  }
+
+  private static boolean isCoveredBy(History successor, DataNode node) {
+    return node.history
+        .map(
+            h ->
+                h.id().equals(successor.id())
+                    || (h.id().equals(successor.previousId()) && node.offset < successor.forkedAt())
+                    || h.offset() == 0)
+        .orElse(true);
   }
 
   /** An operator wanted a failover that may lose acknowledged writes. */

@@ -45,7 +45,7 @@ public final class Promotion {
         select(ctx, primary, selecting, agenda);
       } else if (PlannedFailover.isComplete(ctx, primary)
           && Lossless.isReady(ctx, primary, selecting, agenda)) {
-        promote(ctx, primary, selecting, Switchover.target(ctx, primary));
+        handOver(ctx, primary, selecting);
       }
     } else if (primary.failover() instanceof Ordering ordering) {
       order(ctx, primary, ordering, agenda);
@@ -53,6 +53,22 @@ public final class Promotion {
       await(ctx, primary, awaiting, agenda);
     } else if (primary.failover() instanceof Reconfiguring reconfiguring) {
       Repointing.run(ctx, primary, reconfiguring, agenda);
+    }
+  }
+
+  /** Anybody can end the primary's pause, so in a lossless group the fences have the last word. */
+  private static void handOver(Context ctx, WatchedPrimary primary, Selecting selecting) {
+    Optional<DataNode> target = Switchover.target(ctx, primary);
+    List<DataNode> candidates = Lossless.candidates(primary, selecting);
+    if (target.isPresent()
+        && Lossless.isBehind(primary, target.get(), candidates, Situation.of(ctx, primary))) {
+      abort(
+          ctx,
+          primary,
+          "-failover-abort-unsafe",
+          "another replica has writes that the chosen one lacks");
+    } else {
+      promote(ctx, primary, selecting, target);
     }
   }
 

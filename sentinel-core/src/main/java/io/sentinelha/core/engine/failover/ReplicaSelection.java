@@ -286,10 +286,10 @@ public final class ReplicaSelection {
 
   /**
    * How doubtful it is that the replica holds the primary's data; 0 is certain, and below that is
-   * one which holds data that the primary itself has lost.
+   * one which holds data that the primary itself has lost, or has succeeded it already.
    */
   static int doubt(DataNode replica, Circumstances c) {
-    if (replica.keepsMore) {
+    if (replica.keepsMore || Lossless.isSuccessor(replica)) {
       return -1;
     }
     int doubt = doubtOfLineage(replica, c);

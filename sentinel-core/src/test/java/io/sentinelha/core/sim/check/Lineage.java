@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.History.Kinship;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.sim.DataServer;
@@ -47,12 +48,12 @@ public final class Lineage implements Observer {
     boolean neverSynced = report.linkDownSeconds() < 0;
     Optional<Kinship> kinship = kinship(lost, report);
     boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
-    if (foreign
+    if (!kinship.equals(Optional.of(Kinship.SAME))
         && world
             .server(primary.node().address())
             .flatMap(node -> report.history().filter(node::hasForgotten))
             .isPresent()) {
-      return; // It is foreign only to what the primary came back with.
+      return; // It differs only from what the primary came back with.
     }
     if (neverSynced && foreign) {
       throw new Violation(
@@ -63,6 +64,9 @@ public final class Lineage implements Observer {
     boolean isExact = primary.settings().isLossless(); // Its offset tells, whoever it followed.
     if (!foreign && (!neverSynced || isExact)) {
       return;
+    }
+    if (isExact && report.role().equals(Optional.of(Role.PRIMARY))) {
+      return; // An earlier leader promoted it; that no write is lost has a check of its own.
     }
     if (followsOn(primary, lost, report)) {
       return; // The primary began a new stream that it has not reported here, and this one has it.

@@ -64,6 +64,16 @@ final class SimulationTest {
     assertThat(SeedRun.of(60_532).rule()).isEmpty();
   }
 
+  /**
+   * Two restarts that the leader missed; two switchovers at once; a primary that follows its
+   * replica.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {76_377, 98_352, 94_852})
+  void aLosslessGroupKeepsItsWritesAndRecovers(long seed) {
+    assertThat(SeedRun.of(seed).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
