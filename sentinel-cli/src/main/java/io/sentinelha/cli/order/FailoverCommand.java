@@ -23,6 +23,9 @@ public final class FailoverCommand extends ClientCommand {
 
   private static final Duration LOOK = Duration.ofMillis(20);
 
+  /** For up to five seconds a replica may catch up first, which no flag shows. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(6);
+
   @Parameters(paramLabel = "NAME", description = "The master's name.")
   private String name = "";
 
@@ -44,9 +47,10 @@ public final class FailoverCommand extends ClientCommand {
 
   /** The supervisor gives up by itself, after its failover-timeout. */
   private void awaitEnd(Handover handover) {
+    long begunBy = System.nanoTime() + CATCH_UP.toNanos();
     do {
       LockSupport.parkNanos(LOOK.toNanos());
-    } while (!handover.hasMoved() && isUnderWay());
+    } while (!handover.hasMoved() && (System.nanoTime() - begunBy < 0 || isUnderWay()));
     if (!handover.hasMoved()) {
       throw new Refusal(Refusal.FAILED, "the failover was given up; 'sentinel explain' says why");
     }
