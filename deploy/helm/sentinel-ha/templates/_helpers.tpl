@@ -1,0 +1,103 @@
+{{- define "ha.name" -}}
+{{ .Values.fullnameOverride | default .Release.Name | trunc 42 | trimSuffix "-" }}
+{{- end }}
+
+{{/* What follows a pod's name in DNS. */}}
+{{- define "ha.domain" -}}
+{{ include "ha.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- end }}
+
+{{/* Takes a list: the root, and the component. */}}
+{{- define "ha.labels" -}}
+app.kubernetes.io/name: sentinel-ha
+app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}
+{{- with last . }}
+app.kubernetes.io/component: {{ . }}
+{{- end }}
+{{- end }}
+
+{{/* A StatefulSet up to its container. Takes root, component, values and config. */}}
+{{- define "ha.statefulSet" -}}
+{{- $labels := include "ha.labels" (list .root .component) -}}
+{{- $name := include "ha.name" .root -}}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $name }}-{{ .component }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  serviceName: {{ $name }}-headless
+  replicas: {{ .values.replicaCount }}
+  podManagementPolicy: Parallel
+  minReadySeconds: 15
+  selector:
+    matchLabels: {{- $labels | nindent 6 }}
+  volumeClaimTemplates:
+    - metadata: { name: data }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: { requests: { storage: {{ .values.persistence.size }} } }
+        {{- with .values.persistence.storageClass }}
+        storageClassName: {{ . }}
+        {{- end }}
+  template:
+    metadata:
+      labels: {{- $labels | nindent 8 }}
+      annotations:
+        checksum/config: {{ .config | sha256sum }}
+    spec:
+      enableServiceLinks: false
+      imagePullSecrets: {{ toJson .root.Values.imagePullSecrets }}
+      nodeSelector: {{ toJson .values.nodeSelector }}
+      tolerations: {{ toJson .values.tolerations }}
+      securityContext:
+        { runAsNonRoot: true, runAsUser: 10001, fsGroup: 10001, seccompProfile: { type: RuntimeDefault } }
+      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (fromYaml $labels)) }}
+      affinity:
+        podAntiAffinity:
+          {{- if eq .values.podAntiAffinityPreset "hard" }}
+          requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $term }}]
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ toJson $term }} }]
+          {{- end }}
+      volumes:
+        - { name: config, configMap: { name: {{ $name }} } }
+        - { name: tmp, emptyDir: {} }
+{{- end }}
+
+{{/* What both containers have; ends inside the list of variables. */}}
+{{- define "ha.container" -}}
+securityContext:
+  { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+volumeMounts:
+  - { name: config, mountPath: /config }
+  - { name: data, mountPath: /data }
+  - { name: tmp, mountPath: /tmp }
+env:
+  - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+  - { name: OWN_NAME, value: "$(POD).{{ include "ha.domain" . }}" }
+  - { name: MASTER_SET, value: {{ quote .Values.sentinel.masterSet }} }
+  {{- if .Values.auth.enabled }}
+  - name: REDISCLI_AUTH
+    valueFrom:
+      secretKeyRef:
+        name: {{ .Values.auth.existingSecret | default (include "ha.name" .) }}
+        key: {{ .Values.auth.existingSecretPasswordKey }}
+  {{- end }}
+{{- end }}
+
+{{- define "ha.sentinelConf" -}}
+{{- $s := .Values.sentinel -}}
+metrics-port 9121
+metrics-bind 0.0.0.0
+sentinel resolve-hostnames yes
+sentinel announce-hostnames yes
+sentinel monitor {{ $s.masterSet }} {{ include "ha.name" . }}-redis-0.{{ include "ha.domain" . }} 6379 {{ $s.quorum }}
+sentinel down-after-milliseconds {{ $s.masterSet }} {{ int $s.downAfterMilliseconds }}
+sentinel failover-timeout {{ $s.masterSet }} {{ int $s.failoverTimeout }}
+sentinel parallel-syncs {{ $s.masterSet }} {{ $s.parallelSyncs }}
+{{- if $s.masterService.enabled }}
+kubernetes-label-pods app.kubernetes.io/instance={{ .Release.Name }},app.kubernetes.io/component=redis
+{{- end }}
+{{ $s.configuration }}
+{{- end }}

@@ -1,0 +1,20 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "ha.name" . }}
+data:
+  sentinel.conf: | {{- include "ha.sentinelConf" . | nindent 4 }}
+  redis.conf: |
+    dir /data
+    protected-mode no
+    {{- .Values.commonConfiguration | nindent 4 }}
+  {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}
+{{- if and .Values.auth.enabled (not .Values.auth.existingSecret) }}
+---
+apiVersion: v1
+kind: Secret
+metadata:
+  name: {{ include "ha.name" . }}
+stringData:
+  {{ .Values.auth.existingSecretPasswordKey }}: {{ required "set auth.password or auth.existingSecret, or auth.enabled=false" .Values.auth.password | quote }}
+{{- end }}

@@ -1,0 +1,25 @@
+{{- $name := include "ha.name" . -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: {{ $name }} }
+{{- if .Values.sentinel.masterService.enabled }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: {{ $name }} }
+rules:
+  - { apiGroups: [""], resources: [pods], verbs: [list] }
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [patch]
+    resourceNames:
+      {{- range until (int .Values.replica.replicaCount) }}
+      - {{ $name }}-redis-{{ . }}
+      {{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: {{ $name }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
+subjects: [{ kind: ServiceAccount, name: {{ $name }}, namespace: {{ quote .Release.Namespace }} }]
+{{- end }}

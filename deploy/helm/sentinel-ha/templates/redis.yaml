@@ -1,0 +1,20 @@
+{{ include "ha.statefulSet" (dict "root" . "component" "redis" "values" .Values.replica "config" .Values.commonConfiguration) }}
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: 90
+      containers:
+        - name: redis
+          image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [bash, /config/start-redis.sh]
+          ports: [{ name: redis, containerPort: 6379 }]
+          resources: {{ toJson .Values.replica.resources }}
+          lifecycle: { preStop: { exec: { command: [bash, /config/hand-over.sh] } } }
+          # No liveness probe: a busy master is for the supervisors to judge.
+          readinessProbe:
+            periodSeconds: 5
+            timeoutSeconds: 3
+            exec:
+              command: [bash, -c, '[[ $(redis-cli info) =~ [[:space:]]loading:0.*(role:master|master_link_status:up) ]]']
+          {{- include "ha.container" . | nindent 10 }}
+            - name: SUPERVISORS
+              value: "{{ range until (int .Values.sentinel.replicaCount) }}{{ include "ha.name" $ }}-sentinel-{{ . }}.{{ include "ha.domain" $ }} {{ end }}"

@@ -1,0 +1,163 @@
+# Each alert is silent before its fault, the only one during it, and silent afterwards.
+rule_files: [rules.yml]
+evaluation_interval: 1m
+tests:
+  - name: one supervisor that cannot reach the master is no outage
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="m"}', values: '0x19' }
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="b", master_name="m"}', values: '1x4 0x4 1x9' }
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="c", master_name="m"}', values: '1x4 0x4 1x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: &firing 'ALERTS{alertstate="firing"}' }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelMasterDown", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: no supervisor has a quorum
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="a", master_name="m"}', values: '0x19' }
+      - { series: 'redis_sentinel_master_ckquorum_status{job="sentinel", instance="b", master_name="m"}', values: '1x4 0x4 1x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNoQuorum", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: no supervisor has a fit replica
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_promotable_replicas{job="sentinel", instance="a", master_name="m"}', values: '0x19' }
+      - { series: 'sentinelha_promotable_replicas{job="sentinel", instance="b", master_name="m"}', values: '1x4 0x4 1x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelNoPromotableReplica", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: two addresses for long
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="m", master_address="x"}', values: '1x29' }
+      - { series: 'redis_sentinel_master_status{job="sentinel", instance="b", master_name="m", master_address="y"}', values: '_x5 1x9 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSupervisorsDisagree", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: the guard refuses writes
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_guard_unsatisfied{job="sentinel", instance="a", master_name="m"}', values: '0x4 1x4 0x9' }
+      - { series: 'sentinelha_guard_unsatisfied{job="sentinel", instance="b", master_name="m"}', values: '0x4 1x4 0x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelWritesRefused", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: three supervisors see one failover, after a planned switch
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_last_switch_timestamp_seconds{job="sentinel", instance="a", master_name="m", trigger="automatic"}', values: '_x5 300x19' }
+      - { series: 'sentinelha_last_switch_timestamp_seconds{job="sentinel", instance="b", master_name="m", trigger="automatic"}', values: '_x5 300x19' }
+      - { series: 'sentinelha_last_switch_timestamp_seconds{job="sentinel", instance="c", master_name="m", trigger="automatic"}', values: '_x5 300x19' }
+      - { series: 'sentinelha_last_switch_timestamp_seconds{job="sentinel", instance="a", master_name="m", trigger="planned"}', values: '60x4 stale' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelFailover", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: a loss alerts for a while, not for ever
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_last_loss_bytes{job="sentinel", instance="a", master_name="m"}', values: '0x4 70x29' }
+      - { series: 'sentinelha_last_loss_bytes{job="sentinel", instance="b", master_name="m"}', values: '0x4 70x29' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelWritesLost", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 22m, expr: *firing }
+  - name: a replica stays down
+    interval: 1m
+    input_series:
+      - { series: 'redis_sentinel_master_slaves{job="sentinel", instance="a", master_name="m"}', values: '2x29' }
+      - { series: 'redis_sentinel_master_ok_slaves{job="sentinel", instance="a", master_name="m"}', values: '2x4 1x9 2x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelReplicaDown", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a replica stays behind
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_replica_lag_bytes{job="sentinel", instance="a", master_name="m", replica="r"}', values: '9x4 99000000x9 9x9' }
+      - { series: 'sentinelha_replica_lag_bytes{job="sentinel", instance="b", master_name="m", replica="r"}', values: '9x4 99000000x9 9x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelReplicaLagging", alertstate="firing", severity="warning", job="sentinel", master_name="m", replica="r"}'
+            value: 1
+      - { eval_time: 17m, expr: *firing }
+  - name: a pause is forgotten
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_failover_paused{job="sentinel", instance="a", master_name="m"}', values: '1x69 0x9' }
+      - { series: 'sentinelha_failover_paused{job="sentinel", instance="b", master_name="m"}', values: '1x69 0x9' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 65m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelFailoversPaused", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
+            value: 1
+      - { eval_time: 72m, expr: *firing }
+  - name: a supervisor is gone
+    interval: 1m
+    input_series:
+      - { series: 'up{job="sentinel", instance="a"}', values: '1x4 0x4 1x9' }
+      - { series: 'up{job="sentinel", instance="b"}', values: '1x19' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 8m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelSupervisorDown", alertstate="firing", severity="warning", job="sentinel", instance="a"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }
+  - name: a disk is full
+    interval: 1m
+    input_series:
+      - { series: 'sentinelha_state_unsaved{job="sentinel", instance="a"}', values: '0x4 1x4 0x9' }
+      - { series: 'redis_sentinel_tilt{job="sentinel", instance="a"}', values: '0x19' }
+    promql_expr_test:
+      - { eval_time: 4m, expr: *firing }
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - labels: 'ALERTS{alertname="SentinelCannotVote", alertstate="firing", severity="warning", job="sentinel", instance="a"}'
+            value: 1
+      - { eval_time: 12m, expr: *firing }

@@ -1,0 +1,89 @@
+# Recording and alert rules. What concerns a master is aggregated over its supervisors, so that it
+# alerts once. Test with: promtool test rules deploy/rules-test.yml
+groups:
+  - name: sentinel-ha
+    rules:
+      # The share of the scraped supervisors that find the master up.
+      - record: master:sentinelha_up:avg
+        expr: avg by (job, master_name) (redis_sentinel_master_status)
+      - record: master:sentinelha_addresses:count
+        expr: count by (job, master_name) (group by (job, master_name, master_address) (redis_sentinel_master_status))
+      - record: replica:sentinelha_lag_bytes:min
+        expr: min by (job, master_name, replica) (sentinelha_replica_lag_bytes)
+
+      - alert: SentinelMasterDown
+        expr: master:sentinelha_up:avg < 0.5
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.master_name }} is down and was not failed over. Run: sentinel status"
+      - alert: SentinelNoQuorum
+        expr: >-
+          max by (job, master_name) (redis_sentinel_master_ckquorum_status) == 0
+          unless on (job, master_name) sentinelha_failover_paused == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Too few supervisors to fail {{ $labels.master_name }} over. Run: sentinel status"
+      - alert: SentinelNoPromotableReplica
+        expr: max by (job, master_name) (sentinelha_promotable_replicas) == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "No replica could replace {{ $labels.master_name }}. Run: sentinel what-if"
+      - alert: SentinelSupervisorsDisagree
+        expr: master:sentinelha_addresses:count > 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "Supervisors name different masters for {{ $labels.master_name }}. Check the network between them."
+      - alert: SentinelWritesRefused
+        expr: min by (job, master_name) (sentinelha_guard_unsatisfied) == 1
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.master_name }} refuses writes: too few replicas keep up."
+      - alert: SentinelFailover
+        expr: time() - max by (job, master_name) (sentinelha_last_switch_timestamp_seconds{trigger="automatic"}) < 300
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.master_name }} was failed over. Run: sentinel explain"
+      # A new loss: the gauge keeps its value until the next failover.
+      - alert: SentinelWritesLost
+        expr: >-
+          max by (job, master_name) (sentinelha_last_loss_bytes) > 0
+          unless max by (job, master_name) (sentinelha_last_loss_bytes)
+          == max by (job, master_name) (sentinelha_last_loss_bytes offset 15m)
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.master_name }} lost {{ $value }} bytes of writes. Run: sentinel explain"
+      - alert: SentinelReplicaDown
+        expr: min by (job, master_name) (redis_sentinel_master_slaves - redis_sentinel_master_ok_slaves) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "A replica of {{ $labels.master_name }} is down. Run: sentinel status"
+      - alert: SentinelReplicaLagging
+        expr: replica:sentinelha_lag_bytes:min > 64 * 1024 * 1024
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.replica }} is more than 64 MiB behind {{ $labels.master_name }}."
+      - alert: SentinelFailoversPaused
+        expr: max by (job, master_name) (sentinelha_failover_paused) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Failovers of {{ $labels.master_name }} have been paused for an hour. Run: sentinel resume"
+      - alert: SentinelSupervisorDown
+        expr: up{job=~".*sentinel.*"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Supervisor {{ $labels.instance }} cannot be scraped."
+      - alert: SentinelCannotVote
+        expr: sentinelha_state_unsaved + redis_sentinel_tilt > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Supervisor {{ $labels.instance }} cannot save its state, or is in tilt. Run: sentinel doctor"
