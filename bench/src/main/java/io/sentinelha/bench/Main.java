@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
       RestartsBench.class,
       PartitionBench.class,
       ScaleBench.class,
+      FootprintBench.class,
       ServerBench.class,
       SaveBench.class,
       ReplicationBench.class,
