@@ -85,7 +85,7 @@ function dataNode({ role, address, state, lagBytes }) {
 
 function supervisor({ address, state, findsMasterDown }) {
   if (state === "down") return box("warning", address, "not reachable");
-  return findsMasterDown ? box("critical", address, "finds the master down") : box("ok", address, "no objection");
+  return findsMasterDown ? box("critical", address, "finds the master down") : box("ok", address, "up");
 }
 
 function timeline(account) {

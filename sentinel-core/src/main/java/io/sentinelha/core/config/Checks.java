@@ -119,7 +119,7 @@ final class Checks {
           Optional.of(primary.name),
           "should be within down-after-milliseconds ("
               + settings.downAfterMillis()
-              + "): for the rest of the window a primary that is cut off acknowledges writes while"
+              + "): for the rest of the window a master that is cut off acknowledges writes while"
               + " its successor is elected",
           settings.guard().maxLagSeconds() + " s");
     }

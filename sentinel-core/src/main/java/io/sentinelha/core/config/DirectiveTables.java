@@ -16,7 +16,7 @@ final class DirectiveTables {
     StringBuilder page = new StringBuilder();
     List<Directive> cluster = directives.stream().filter(Directive::isAboutCluster).toList();
     List<Directive> others = directives.stream().filter(d -> !d.isAboutCluster()).toList();
-    table(page, "About one primary", directives, Scope.PRIMARY);
+    table(page, "About one master", directives, Scope.PRIMARY);
     table(page, "About this supervisor", directives, Scope.SENTINEL);
     table(page, "About the process", others, Scope.SERVER);
     table(page, "About the cluster", cluster, Scope.SERVER);

@@ -169,7 +169,7 @@ final class Interpreter {
         statement.origin(),
         PrimaryDirectives.MONITOR,
         Optional.of(name),
-        "is passed over: the primary was removed at run time; delete this line, or delete the name"
+        "is passed over: the master was removed at run time; delete this line, or delete the name"
             + " under \"removed\" in the state file to watch it again",
         Optional.empty());
   }
@@ -236,7 +236,7 @@ final class Interpreter {
       if (statement.isExternal()) {
         result.undefined.add(name);
       }
-      throw new BadValue("is about a primary that no 'sentinel monitor' line names");
+      throw new BadValue("is about a master that no 'sentinel monitor' line names");
     }
   }
 

@@ -76,7 +76,7 @@ final class Overlay {
     PrimaryDraft draft = result.state.primaries.get(name);
     if (draft == null) {
       result.warnings.add(
-          problem("", Optional.of(name), "is ignored: no line watches this primary any more"));
+          problem("", Optional.of(name), "is ignored: no line watches this master any more"));
       return;
     }
     values.keySet().stream()

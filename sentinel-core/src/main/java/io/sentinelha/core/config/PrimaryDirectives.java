@@ -35,7 +35,7 @@ final class PrimaryDirectives {
       List.of(
           new StateDirective<>(
               Directive.primary(
-                  MONITOR, "<ip> <port> <quorum>", "", "watch this primary; agreement of quorum"),
+                  MONITOR, "<ip> <port> <quorum>", "", "watch this master; agreement of quorum"),
               3,
               3,
               Shape.ALWAYS,
@@ -73,12 +73,12 @@ final class PrimaryDirectives {
                   draft.settings = draft.settings.withReconfigScript(program(draft, args)),
               primary -> primary.settings().reconfigScript().orElse("")),
           text(
-              Directive.primary("auth-pass", "<password>", "", "password of primary and replicas")
+              Directive.primary("auth-pass", "<password>", "", "password of master and replicas")
                   .hidden(),
               (draft, args) -> login(draft, args, false),
               primary -> primary.settings().auth().password().orElse("")),
           text(
-              Directive.primary("auth-user", "<user>", "", "user of primary and replicas"),
+              Directive.primary("auth-user", "<user>", "", "user of master and replicas"),
               (draft, args) -> login(draft, args, true),
               primary -> primary.settings().auth().user().orElse("")),
           setting(
@@ -86,7 +86,7 @@ final class PrimaryDirectives {
                       "master-reboot-down-after-period",
                       "<ms>",
                       "0",
-                      "how long a restarted primary may take to answer; 0 for no such rule")
+                      "how long a restarted master may take to answer; 0 for no such rule")
                   .alias("primary-reboot-down-after-period"),
               (draft, args) ->
                   draft.settings = draft.settings.withRebootDownAfterMillis(args.natural(0, 0)),
@@ -106,7 +106,7 @@ final class PrimaryDirectives {
                       "min-replicas-to-write",
                       "<n>",
                       "0",
-                      "enforced on the primary: refuse writes with fewer replicas; 0 for no rule")
+                      "enforced on the master: refuse writes with fewer replicas; 0 for no rule")
                   .own(),
               (draft, args) -> guard(draft, args.natural(0, 0), lag(draft)),
               settings -> settings.guard().minReplicas()),
@@ -115,7 +115,7 @@ final class PrimaryDirectives {
                       "min-replicas-max-lag",
                       "<s>",
                       "10",
-                      "enforced on the primary: how old a replica's last word may be")
+                      "enforced on the master: how old a replica's last word may be")
                   .own(),
               (draft, args) -> guard(draft, least(draft), args.natural(0, 1)),
               settings -> settings.guard().maxLagSeconds()),
@@ -179,7 +179,7 @@ final class PrimaryDirectives {
                 return level == WriteSafety.NONE ? "" : level.wireName();
               }),
           epochLine(
-              Directive.primary("config-epoch", "<n>", "0", "version of the primary's address"),
+              Directive.primary("config-epoch", "<n>", "0", "version of the master's address"),
               (draft, args) -> draft.configEpoch = draft.configEpoch.max(args.epoch(0)),
               primary -> epoch(primary.configEpoch())),
           epochLine(

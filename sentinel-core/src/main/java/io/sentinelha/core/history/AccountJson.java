@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.engine.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -37,7 +38,7 @@ final class AccountJson {
     json.put("standing", word(account.standing()));
     json.put("cause", word(account.cause()));
     json.put("outcome", word(account.outcome()));
-    json.put("reason", account.reason());
+    json.put("reason", Wording.shown(account.reason()));
     json.put("from", account.from().toString());
     json.put("to", account.to().map(Object::toString).orElse(null));
     json.put("leader", account.leader().orElse(null));
@@ -65,7 +66,7 @@ final class AccountJson {
       json.put("at", time(moment.at()));
       json.put("what", word(moment.what()));
       json.put("subject", moment.subject());
-      json.put("details", moment.details());
+      json.put("details", Wording.shown(moment.details()));
     }
     return all;
   }
@@ -89,7 +90,7 @@ final class AccountJson {
       ObjectNode json = all.addObject();
       json.put("replica", verdict.replica().toString());
       json.put("judgement", word(verdict.judgement()));
-      json.put("reason", verdict.reason());
+      json.put("reason", Wording.shown(verdict.reason()));
     }
     return all;
   }

@@ -161,7 +161,7 @@ class SideFileTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .endsWith(" for 'orders' is ignored: no line watches this primary any more");
+        .endsWith(" for 'orders' is ignored: no line watches this master any more");
   }
 
   // Primaries of included files.
