@@ -2,6 +2,8 @@ package io.sentinelha.it;
 
 import io.sentinelha.group.GroupSettings;
 import io.sentinelha.group.ProcessGroup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,17 @@ public final class Product {
 
   private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
   private static final int SUPERVISORS = 3;
+
+  // As in a release. Tests start hundreds of processes, each in a third of the time with these.
+  static {
+    try {
+      for (String kind : List.of("run", "server")) {
+        Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   private Product() {}
 

@@ -10,8 +10,10 @@ import com.github.dockerjava.api.model.Image;
 import io.sentinelha.group.DockerEngine;
 import io.sentinelha.group.Scratch;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +31,7 @@ import java.util.concurrent.TimeUnit;
  * @param redis has redis-server
  * @param network has iptables, and sleep to stay alive
  */
-record Images(String supervisor, String redis, String network) {
+public record Images(String supervisor, String redis, String network) {
 
   private static final String PREFIX = "sentinel-ha-test/";
   private static final String PROGRAM = "sentinel-cli/target/sentinel.jar";
@@ -50,13 +52,36 @@ record Images(String supervisor, String redis, String network) {
   /** Makes what is not there yet. */
   static Images make() throws IOException {
     DockerClient client = DockerEngine.client();
-    Rootfs redis = new Rootfs().program("redis-server").program("redis-cli");
-    String kit = imported(client, "jdk", developmentKit());
-    String base = imported(client, "base", javaBase());
-    return new Images(
-        supervisor(client, kit, base),
-        imported(client, "redis", redis),
-        imported(client, "network", networkTools()));
+    // Test classes run side by side: one builds, the others find it built.
+    try (FileChannel lock =
+        FileChannel.open(
+            Path.of("target", "images.lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE)) {
+      lock.lock();
+      return new Images(
+          supervisor(client, imported(client, "jdk", developmentKit())),
+          imported(client, "redis", programs("redis-server redis-cli")),
+          imported(client, "network", networkTools()));
+    }
+  }
+
+  /** A machine without Java that can unpack an archive and install a package. */
+  public static String bareMachine() throws IOException {
+    return imported(
+        DockerEngine.client(),
+        "bare",
+        system(
+                "tar gzip readlink dpkg dpkg-deb dpkg-split diff ldconfig start-stop-daemon useradd getent install chgrp setpriv")
+            .tree(Path.of("/usr/share/dpkg"), "/usr/share/dpkg"));
+  }
+
+  private static Rootfs programs(String names) throws IOException {
+    Rootfs rootfs = new Rootfs();
+    for (String name : names.split(" ")) {
+      rootfs.program(name);
+    }
+    return rootfs;
   }
 
   private static Rootfs networkTools() throws IOException {
@@ -68,9 +93,12 @@ record Images(String supervisor, String redis, String network) {
         .libraries(extensions.resolve("libxt_statistic.so"));
   }
 
-  /** The supervisor's base: the C library, and cat to look at the process from inside. */
-  private static Rootfs javaBase() throws IOException {
-    Rootfs base = new Rootfs().program("cat");
+  /** Shells, the libraries that Java needs, and these programs. */
+  private static Rootfs system(String more) throws IOException {
+    Rootfs base = programs("bash mkdir rm " + more);
+    for (String name : List.of("sh", "bash", "cat", "sleep")) {
+      base.file(Path.of("/bin", name));
+    }
     for (String name : NATIVE_LIBRARIES) {
       base.file(libraryFolder().resolve(name));
     }
@@ -79,7 +107,7 @@ record Images(String supervisor, String redis, String network) {
 
   /** The JDK of this test, and what the Dockerfile calls besides it. */
   private static Rootfs developmentKit() throws IOException {
-    Rootfs kit = new Rootfs().program("mkdir").program("sh").file(Path.of("/bin/sh"));
+    Rootfs kit = system("cp mv chmod ldd");
     for (String folder : List.of("bin", "conf", "jmods", "legal", "lib")) {
       if (Files.isDirectory(JAVA_HOME.resolve(folder))) {
         kit.tree(JAVA_HOME.resolve(folder), "/usr/local/" + folder);
@@ -96,7 +124,7 @@ record Images(String supervisor, String redis, String network) {
   }
 
   /** Where the libraries of this machine's architecture are. */
-  private static Path libraryFolder() throws IOException {
+  static Path libraryFolder() throws IOException {
     for (Path library : Rootfs.librariesOf(Path.of("/bin/sh"))) {
       Path folder = library.getParent();
       if (folder != null && library.endsWith("libc.so.6")) {
@@ -121,24 +149,29 @@ record Images(String supervisor, String redis, String network) {
     return PREFIX + name + ":" + tag;
   }
 
-  private static String supervisor(DockerClient client, String kit, String base)
-      throws IOException {
+  private static String supervisor(DockerClient client, String kit) throws IOException {
     if (!Files.exists(ROOT.resolve(PROGRAM))) {
       throw new IOException(ROOT.resolve(PROGRAM) + " is not built: mvn -B package -DskipTests");
     }
     Path recipe = ROOT.resolve("deploy/Dockerfile");
-    String tag = new Rootfs().file(ROOT.resolve(PROGRAM)).file(recipe).fingerprint();
+    List<String> files =
+        Files.readAllLines(ROOT.resolve(".dockerignore")).stream()
+            .filter(line -> line.startsWith("!"))
+            .map(line -> line.substring(1))
+            .toList();
+    Rootfs sources = new Rootfs().file(recipe);
+    for (String file : files) {
+      sources.file(ROOT.resolve(file));
+    }
+    String tag = sources.fingerprint();
     if (!isPresent(client, "supervisor", tag)) {
       try (Scratch context = Scratch.create()) {
-        Path program = context.folder().resolve(PROGRAM);
-        Files.createDirectories(program.getParent());
-        Files.copy(ROOT.resolve(PROGRAM), program);
+        for (String file : files) {
+          Files.createDirectories(context.folder().resolve(file).getParent());
+          Files.copy(ROOT.resolve(file), context.folder().resolve(file));
+        }
         Path copy = Files.copy(recipe, context.folder().resolve("Dockerfile"));
-        BuildImageCmd command =
-            client
-                .buildImageCmd(copy.toFile())
-                .withBuildArg("BUILD_BASE", kit)
-                .withBuildArg("BASE", base);
+        BuildImageCmd command = client.buildImageCmd(copy.toFile()).withBuildArg("BUILD_BASE", kit);
         build(command, "supervisor", tag);
       }
       removeOld(client, "supervisor");

@@ -1,4 +1,4 @@
-package io.sentinelha.it.durability;
+package io.sentinelha.it;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A file system of a few pages, which can be filled to the last byte. */
-final class SmallDisk {
+public final class SmallDisk {
 
   private static final String NEEDS =
       "this test fills a file system of its own: it needs root and the right to mount a tmpfs";
@@ -17,12 +17,18 @@ final class SmallDisk {
 
   private final Path folder;
   private final Path filler;
+  private final int pages;
   private boolean isMounted;
 
   /**
    * @param folder where it will be; made if missing
    */
-  SmallDisk(Path folder) {
+  public SmallDisk(Path folder) {
+    this(folder, 16);
+  }
+
+  public SmallDisk(Path folder, int pages) {
+    this.pages = pages;
     this.folder = folder;
     this.filler = folder.resolve("filler");
   }
@@ -32,32 +38,32 @@ final class SmallDisk {
    *
    * @throws AssertionError where that is not possible, saying what is missing
    */
-  void mount() throws IOException, InterruptedException {
+  public void mount() throws IOException, InterruptedException {
     Files.createDirectories(folder);
     try {
-      run("mount", "-t", "tmpfs", "-o", "size=" + 16 * PAGE, "tmpfs", folder.toString());
+      run("mount", "-t", "tmpfs", "-o", "size=" + pages * PAGE, "tmpfs", folder.toString());
       isMounted = true;
     } catch (IOException e) {
       throw new AssertionError(NEEDS + ": " + e.getMessage(), e);
     }
   }
 
-  Path folder() {
+  public Path folder() {
     return folder;
   }
 
   /** As {@link #fill}, and the room that a supervisor keeps for itself is gone, too. */
-  void fillAll() throws IOException {
+  public void fillAll() throws IOException {
     try (DirectoryStream<Path> kept = Files.newDirectoryStream(folder, "*.tmp-*")) {
       for (Path file : kept) {
-        Files.delete(file);
+        Files.deleteIfExists(file);
       }
     }
     fill();
   }
 
   /** Until not one more byte fits. */
-  void fill() throws IOException {
+  public void fill() throws IOException {
     try (OutputStream out = Files.newOutputStream(filler)) {
       while (true) {
         out.write(new byte[PAGE]);
@@ -69,12 +75,12 @@ final class SmallDisk {
     }
   }
 
-  void free() throws IOException {
+  public void free() throws IOException {
     Files.delete(filler);
   }
 
   /** Nobody may use it any more. */
-  void unmount() throws IOException, InterruptedException {
+  public void unmount() throws IOException, InterruptedException {
     if (isMounted) {
       run("umount", folder.toString());
     }

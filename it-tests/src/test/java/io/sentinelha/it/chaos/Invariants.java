@@ -1,0 +1,59 @@
+package io.sentinelha.it.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Programs;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** What must hold of everything that the supervisors remember and have recorded. */
+final class Invariants {
+
+  private static final Pattern VOTE = Pattern.compile("\\+vote-for-leader (\\w+) (\\d+)");
+
+  /** Facts that have one value for ever, whoever tells them. */
+  private final Map<String, String> facts = new TreeMap<>();
+
+  /** An epoch has one leader and one new master. */
+  void checkHistory(ContainerNode supervisor) throws IOException {
+    try (RespClient client = supervisor.connect()) {
+      client.send("SENTINEL", "HISTORY", ContainerGroup.NAME);
+      for (RespValue entry : RespClient.elements(client.receive(30_000))) {
+        Map<String, String> told = RespClient.toMap(entry);
+        if ("leader".equals(told.get("standing"))) {
+          note("leader of " + told.get("id"), supervisor.name);
+        }
+        if ("switched".equals(told.get("outcome"))) {
+          note("master after " + told.get("id"), told.getOrDefault("new-address", ""));
+        }
+      }
+    }
+  }
+
+  /** A replay decides the same, and through all its lives a supervisor votes once in an epoch. */
+  void checkRecording(ContainerNode supervisor, Path recording) throws IOException {
+    String replay = Programs.run(recording, Product.launcher(), "replay", recording.toString());
+    assertThat(replay).contains("\nthe same as then");
+    VOTE.matcher(replay)
+        .results()
+        .forEach(
+            vote ->
+                note("vote of " + supervisor.name + " in epoch " + vote.group(2), vote.group(1)));
+  }
+
+  long count(String kind) {
+    return facts.keySet().stream().filter(fact -> fact.startsWith(kind)).count();
+  }
+
+  private void note(String fact, String value) {
+    assertThat(facts.computeIfAbsent(fact, unknown -> value)).as(fact).isEqualTo(value);
+  }
+}

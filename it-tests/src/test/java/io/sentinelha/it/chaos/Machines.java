@@ -1,0 +1,92 @@
+package io.sentinelha.it.chaos;
+
+import static java.util.Objects.requireNonNull;
+
+import io.sentinelha.group.ContainerNode;
+import io.sentinelha.it.SmallDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import org.testcontainers.containers.BindMode;
+
+/** A small disk, a clock that can be set and a recording for each supervisor in a container. */
+final class Machines {
+
+  private final Path folder;
+  private final Map<String, SmallDisk> disks = new HashMap<>();
+
+  Machines(Path folder) {
+    this.folder = folder;
+  }
+
+  void equip(ContainerNode node) {
+    if (!node.name.startsWith("supervisor")) {
+      return;
+    }
+    try {
+      Path home = folder.resolve(node.name);
+      SmallDisk disk = new SmallDisk(folder.resolve(node.name + "-disk"), 1_024);
+      disks.put(node.name, disk);
+      disk.mount();
+      Files.setPosixFilePermissions(
+          Files.createDirectories(home), PosixFilePermissions.fromString("rwxrwxrwx"));
+      Files.copy(
+          Images.libraryFolder().resolve("faketime/libfaketimeMT.so.1"),
+          home.resolve("faketime.so"));
+      setClock(node, 0);
+      node.container()
+          .withFileSystemBind(home.toString(), "/machine", BindMode.READ_WRITE)
+          .withFileSystemBind(disk.folder().toString(), "/state", BindMode.READ_WRITE)
+          .withEnv(
+              Map.of(
+                  "LD_PRELOAD",
+                  "/machine/faketime.so",
+                  "FAKETIME_TIMESTAMP_FILE",
+                  "/machine/clock",
+                  "FAKETIME_CACHE_DURATION",
+                  "1",
+                  "FAKETIME_DONT_FAKE_MONOTONIC",
+                  "1",
+                  "FAKETIME_FORCE_MONOTONIC_FIX",
+                  "0",
+                  "FAKETIME_DISABLE_SHM",
+                  "1",
+                  "NO_FAKE_STAT",
+                  "1"))
+          .withCommand(
+              "run",
+              "--state-dir",
+              "/state",
+              "--record",
+              "/machine/recording",
+              "/data/sentinel.conf");
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  SmallDisk disk(ContainerNode supervisor) {
+    return requireNonNull(disks.get(supervisor.name));
+  }
+
+  Path recording(ContainerNode supervisor) {
+    return folder.resolve(supervisor.name).resolve("recording");
+  }
+
+  /** Sets the time of day so far off; the monotonic clock stays, as under a step by NTP. */
+  void setClock(ContainerNode supervisor, int seconds) throws IOException {
+    Path next = Files.writeString(folder.resolve("clock"), String.format("%+d%n", seconds));
+    Files.move(
+        next, folder.resolve(supervisor.name).resolve("clock"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  void unmount() throws IOException, InterruptedException {
+    for (SmallDisk disk : disks.values()) {
+      disk.unmount();
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.sentinelha.it.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.ContainerGroup;
+import io.sentinelha.group.ContainerNode;
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.SentinelWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Faults in an order that a seed gives, on a lossless group under a writer. {@code make chaos} runs
+ * it for longer. The seed repeats the faults, not the timing of real processes.
+ */
+final class SeededChaosTest {
+
+  private static final long SEED = Long.getLong("chaos.seed", 1);
+  private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("chaos.minutes", 5));
+  private static final GroupSettings SETTINGS =
+      GroupSettings.DEFAULT
+          .withDownAfterMillis(2_000)
+          .withSupervisorLines("sentinel write-safety " + ContainerGroup.NAME + " lossless")
+          .withServerLines("appendonly yes");
+
+  @TempDir private Path folder;
+  private final Invariants invariants = new Invariants();
+
+  @Test
+  void noFaultLosesAWriteOrMakesTwoLeaders() throws Exception {
+    Images images = Images.make();
+    Machines machines = new Machines(folder);
+    try (ContainerGroup group =
+        ContainerGroup.start(
+            new ContainerGroup.Images(images.supervisor(), images.supervisor(), images.network()),
+            SETTINGS,
+            machines::equip)) {
+      try {
+        live(group, machines);
+      } catch (Exception | AssertionError e) {
+        for (ContainerNode node : group.nodes()) {
+          Files.writeString(Path.of("target", "chaos-" + node.name + ".log"), node.output());
+        }
+        throw new AssertionError(
+            "make chaos SEED=" + SEED + " failed; logs are in it-tests/target", e);
+      }
+    } finally {
+      machines.unmount();
+    }
+  }
+
+  private void live(ContainerGroup group, Machines machines) throws Exception {
+    SentinelWriter writer = new SentinelWriter(group, "chaos", Duration.ofMillis(20));
+    try (writer) {
+      strike(new Faults(group, machines, writer, new Random(SEED)));
+    }
+    assertThat(writer.missingOn(group.master())).isEmpty();
+    for (ContainerNode supervisor : group.supervisors()) {
+      supervisor.terminate();
+      invariants.checkRecording(supervisor, machines.recording(supervisor));
+    }
+    assertThat(List.of("leader", "master", "vote")).allMatch(kind -> invariants.count(kind) > 0);
+    System.out.printf(
+        "chaos: %d failovers, %d votes, %d writes%n",
+        invariants.count("master"), invariants.count("vote"), writer.acknowledged().size());
+  }
+
+  /** Every kind comes once before any comes again. */
+  private void strike(Faults faults) throws Exception {
+    List<Faults.Kind> deck = new ArrayList<>();
+    long began = System.nanoTime();
+    while (System.nanoTime() - began < LENGTH.toNanos()) {
+      if (deck.isEmpty()) {
+        deck.addAll(List.of(Faults.Kind.values()));
+        Collections.shuffle(deck, faults.random());
+      }
+      Faults.Kind kind = deck.remove(0);
+      System.out.printf(
+          "chaos: %4d s %s%n", Duration.ofNanos(System.nanoTime() - began).toSeconds(), kind);
+      Chaos.shortenTilt(faults.group());
+      faults.awaitWrite();
+      faults.inflict(kind);
+      faults.group().heal();
+      for (ContainerNode supervisor : faults.group().supervisors()) {
+        invariants.checkHistory(supervisor);
+      }
+    }
+  }
+}

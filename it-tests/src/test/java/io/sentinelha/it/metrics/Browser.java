@@ -1,0 +1,135 @@
+package io.sentinelha.it.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.ServerProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Headless Chromium, through the WebDriver protocol. It can reach loopback only. */
+final class Browser implements AutoCloseable {
+
+  static final String TAB = "\uE004";
+  static final String ENTER = "\uE007";
+
+  private static final Duration PATIENCE = Duration.ofMillis(HttpGroup.PATIENCE_MILLIS);
+
+  private final ObjectMapper json = new ObjectMapper();
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final ServerProcess driver;
+  private String session = "/session";
+
+  Browser(Path folder) throws IOException, InterruptedException {
+    int port = Ports.free(1).get(0);
+    driver = ServerProcess.start(List.of("chromedriver", "--port=" + port), folder, "driver", port);
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> Scrape.get(port, "/status").statusCode() == 200);
+    List<String> options =
+        List.of(
+            "--headless=new",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-dev-shm-usage",
+            "--no-proxy-server",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1");
+    session +=
+        "/"
+            + post(
+                    "",
+                    Map.of(
+                        "capabilities",
+                        Map.of(
+                            "alwaysMatch",
+                            Map.of(
+                                "goog:chromeOptions",
+                                Map.of("args", options),
+                                "goog:loggingPrefs",
+                                Map.of("browser", "WARNING")))))
+                .path("sessionId")
+                .asText();
+  }
+
+  void open(int port) throws IOException, InterruptedException {
+    post("/url", Map.of("url", "http://127.0.0.1:" + port + "/"));
+  }
+
+  String evaluate(String expression) throws IOException, InterruptedException {
+    return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()))
+        .asText();
+  }
+
+  void awaitText(String selector, String... parts) {
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(evaluate("document.querySelector('" + selector + "')?.innerText"))
+                    .contains(parts));
+  }
+
+  void type(String keys) throws IOException, InterruptedException {
+    List<Map<String, String>> strokes =
+        Stream.of(keys.split(""))
+            .flatMap(
+                key ->
+                    Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
+            .toList();
+    post(
+        "/actions",
+        Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", strokes))));
+  }
+
+  /** Changes the screen, and leaves a picture of it in target/. */
+  void photograph(int width, int height, String scheme) throws IOException, InterruptedException {
+    devTools(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    devTools(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+    Files.write(
+        Path.of("target", "status-" + width + ".png"),
+        devTools("Page.captureScreenshot", Map.of()).path("data").binaryValue());
+  }
+
+  List<String> consoleErrors() throws IOException, InterruptedException {
+    return post("/se/log", Map.of("type", "browser")).findValuesAsText("message");
+  }
+
+  private JsonNode devTools(String command, Map<String, ?> parameters)
+      throws IOException, InterruptedException {
+    return post("/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+  }
+
+  private JsonNode post(String path, Map<String, ?> body) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + driver.port + session + path))
+            .timeout(PATIENCE)
+            .POST(HttpRequest.BodyPublishers.ofString(json.writeValueAsString(body)))
+            .build();
+    HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    return json.readTree(answer.body()).path("value");
+  }
+
+  @Override
+  public void close() {
+    driver.close();
+  }
+}

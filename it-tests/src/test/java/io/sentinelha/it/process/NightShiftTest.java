@@ -1,0 +1,96 @@
+package io.sentinelha.it.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.client.RespClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An outage that cannot heal by itself, mended with the command line alone. */
+final class NightShiftTest {
+
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  @TempDir private Path folder;
+  private int port;
+
+  @Test
+  void everyCommandLeadsWithTheOutageAndItsRemedyWorks() throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder)) {
+      port = group.supervisors().get(0).port;
+      expect("status", 0, "OK  every master is up", "3 of 3 supervisors", "up, lag ");
+      expect("ckquorum mymaster", 0, "OK 3 usable");
+      expect("set mymaster quorum 3", 0, "OK");
+      expect("doctor", 6, "quorum differs", "above the majority", "write-safety guarded");
+      expect("set --all mymaster quorum 3", 0, "" + group.supervisors().get(2).port);
+
+      group.supervisors().get(2).kill();
+      expect("status", 5, "no failover would happen", "sentinel set --all mymaster quorum 2");
+      ServerProcess former = group.killMaster();
+      expect("status --json", 5, "\"outage\"");
+      for (String command : List.of("status", "what-if", "explain", "history")) {
+        assertThat(run(command).out().get(0))
+            .contains(former.port + " is DOWN and cannot be failed over");
+      }
+
+      try (ServerProcess events =
+          ServerProcess.start(
+              List.of(Product.launcher(), "events", "--follow", "-p", "" + port),
+              folder,
+              "events",
+              0)) {
+        await().atMost(PATIENCE).until(() -> events.output().contains("waiting for events"));
+        expect("set --all mymaster quorum 2", 1, "not every supervisor has the change");
+        await().atMost(PATIENCE).until(() -> events.output().contains("+switch-master"));
+      }
+      expect(
+          "explain --details", 0, "was failed over", "has a setting changed", "the master's data");
+      expect("failover mymaster --yes", 0, " now.");
+      expect("reset nosuch", 3, "no such master");
+      expect("reset mymaster", 0, ": 1");
+      expect(
+          "status",
+          6,
+          "as seen by 127.0.0.1:" + group.supervisors().get(1).port + " only",
+          "2 of 2 supervisors");
+    }
+  }
+
+  @Test
+  void aChangedPasswordIsNamedAsTheCause() throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
+        RespClient master = group.connect(group.primary())) {
+      port = group.supervisors().get(0).port;
+      master.call("CONFIG", "SET", "requirepass", "changed");
+      master.call("CLIENT", "KILL", "TYPE", "normal");
+
+      group.awaitFailover(group.primary());
+
+      expect("explain", 0, "was failed over", "NOAUTH");
+      expect("doctor", 6, "is refused by 127.0.0.1:" + group.primary().port, "auth-pass");
+    }
+  }
+
+  private Cli.Outcome run(String line) throws Exception {
+    return Cli.run(folder, (line + " -p " + port).split(" "));
+  }
+
+  private void expect(String line, int status, String... parts) {
+    await(line)
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () -> {
+              Cli.Outcome outcome = run(line);
+              assertThat(outcome.toString()).contains(parts).doesNotContain("\033");
+              assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
+            });
+  }
+}

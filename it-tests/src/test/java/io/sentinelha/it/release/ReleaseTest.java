@@ -1,0 +1,167 @@
+package io.sentinelha.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.it.Programs;
+import io.sentinelha.it.chaos.Images;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every release form, made from a clone and used where nothing else of the project is. */
+final class ReleaseTest {
+
+  private static final String IMAGE = "sentinel-ha-test/release:" + ProcessHandle.current().pid();
+  private static final String WORKED = "writes were acknowledged";
+
+  @TempDir private static Path folder;
+  private static Path clone;
+  private static String bareMachine;
+
+  /** Through a repository of the files as they are now, so that uncommitted changes are tested. */
+  @BeforeAll
+  static void makeRelease() throws IOException {
+    clone = folder.resolve("a clone");
+    Programs.run(
+        Programs.ROOT,
+        "sh",
+        "-ec",
+        """
+        git init -q --bare "$1/origin"
+        git --git-dir="$1/origin" --work-tree=. add -A
+        git --git-dir="$1/origin" --work-tree=. -c user.name=test -c user.email=test@localhost commit -qm test
+        git clone -q "file://$1/origin" "$2"
+        """,
+        "sh",
+        folder.toString(),
+        clone.toString());
+    Programs.run(
+        clone,
+        "nice",
+        "mvn",
+        "-B",
+        "-q",
+        "-P",
+        "!checks,!format",
+        "-Dmaven.test.skip=true",
+        "-pl",
+        "sentinel-cli",
+        "-am",
+        "install");
+    Programs.run(clone, "env", "DIST_IMAGE=" + IMAGE, "bin/dist");
+    bareMachine = Images.bareMachine();
+  }
+
+  @AfterAll
+  static void removeImage() throws IOException {
+    Programs.run(folder, "docker", "rmi", "--force", IMAGE);
+  }
+
+  private static String onBareMachine(String user, String script) throws IOException {
+    return Programs.run(
+        folder,
+        "docker",
+        "run",
+        "--rm",
+        "--network=none",
+        "--user",
+        user,
+        "-v",
+        clone.resolve("target/dist") + ":/dist:ro",
+        bareMachine,
+        "sh",
+        "-ec",
+        script);
+  }
+
+  /** The demo may lose its last write, as asynchronous replication does, and then has status 1. */
+  @Test
+  void theArchiveRunsTheDemoFromAnyFolderForAnyUser() throws IOException {
+    assertThat(
+            onBareMachine(
+                "4711",
+                """
+        mkdir '/tmp/my programs'
+        tar -C '/tmp/my programs' -xf /dist/*.tar.gz
+        '/tmp/my programs'/*/bin/sentinel demo || true
+        """))
+        .contains(WORKED);
+  }
+
+  @Test
+  void thePackageInstallsRunsAsItsUserAndIsPurged() throws IOException {
+    assertThat(
+            onBareMachine(
+                "0",
+                """
+        mkdir -p /var/lib/dpkg /var/log
+        echo root:x:0:0::/:/bin/sh >/etc/passwd
+        echo root:x:0: >/etc/group
+        dpkg --force-depends --install /dist/*.deb
+        as='setpriv --reuid sentinel-ha --regid sentinel-ha --clear-groups'
+        while IFS== read -r key value; do
+          if [ "$key" = ExecStart ]; then $as $value & fi
+        done </usr/lib/systemd/system/sentinel-ha.service
+        until sentinel master-addr mymaster; do kill -0 $!; done
+        kill $!
+        wait $!
+        echo /var/lib/sentinel-ha/*
+        $as sentinel demo || true
+        gzip -dc /usr/share/man/man1/sentinel-status.1.gz
+        bash -n /usr/share/bash-completion/completions/sentinel
+        dpkg --purge sentinel-ha
+        for gone in /opt /etc /var/lib; do [ ! -e $gone/sentinel-ha ]; done
+        """))
+        .contains("sentinel.conf.state.json", WORKED, ".TH SENTINEL-STATUS");
+  }
+
+  @Test
+  void theImageStartsOnAnEmptyVolumeAndIsHealthyIn96Megabytes() throws IOException {
+    String name = "sentinel-ha-release-" + ProcessHandle.current().pid();
+    Programs.run(
+        folder,
+        "docker",
+        "run",
+        "--detach",
+        "--name",
+        name,
+        "--network=none",
+        "--memory=96m",
+        "--health-interval=1s",
+        IMAGE);
+    try {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          Programs.run(
+                              folder,
+                              "docker",
+                              "inspect",
+                              "--format={{.State.Health.Status}}",
+                              name))
+                      .startsWith("healthy"));
+    } finally {
+      Programs.run(folder, "docker", "rm", "--force", "--volumes", name);
+    }
+    assertThat(
+            Long.parseLong(
+                Programs.run(folder, "docker", "inspect", "--format={{.Size}}", IMAGE).strip()))
+        .isLessThan(150_000_000);
+  }
+
+  @Test
+  void theKitsExampleRunsAsAProjectOfItsOwn() throws IOException {
+    Path project = Files.move(clone.resolve("examples/failover-test"), folder.resolve("shop"));
+
+    assertThat(Programs.run(project, "mvn", "-B", "-ntp", "test"))
+        .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+  }
+}
