@@ -105,7 +105,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
   }
 
   private ContainerNode server(int index, int host) {
-    List<String> lines = new ArrayList<>(List.of("dir /data", "protected-mode no"));
+    List<String> lines = new ArrayList<>(List.of("dir /data", "bind 0.0.0.0", "protected-mode no"));
     lines.addAll(settings.server(index, subnet.address(FIRST_SERVER) + " " + SERVER_PORT));
     if (isByName()) {
       lines.add("replica-announce-ip redis" + index);
