@@ -80,7 +80,7 @@ final class ConfigErrorsTest {
         PRIMARY + PRIMARY.replace("6379", "6380"), ":2: monitor for 'orders' must stand once");
     CASES.put(
         "sentinel down-after-milliseconds nobody 5000",
-        ":1: down-after-milliseconds for 'nobody' is about a primary that no 'sentinel monitor'"
+        ":1: down-after-milliseconds for 'nobody' is about a master that no 'sentinel monitor'"
             + " line names");
     CASES.put(
         PRIMARY + "sentinel down-after-milliseconds orders -5",

@@ -22,7 +22,7 @@ final class WrongConfigTest {
     "sentinel monitor orders 127.0.0.1 6379 0, monitor for 'orders' must have quorum > 0: got 0",
     "sentinel down-after-milliseconds mymaster -5,"
         + " down-after-milliseconds for 'mymaster' must be > 0: got -5",
-    "sentinel failover-timeout other 1000, failover-timeout for 'other' is about a primary",
+    "sentinel failover-timeout other 1000, failover-timeout for 'other' is about a master",
   })
   void refusalNamesFileLineAndDirective(String wrong, String complaint)
       throws IOException, InterruptedException {

@@ -302,7 +302,7 @@ class ReadSentinelLinesTest {
             + " connection-refused-down-after-milliseconds for 'orders' must be >= 0: got -1",
         "min-replicas-to-write orders -1 | min-replicas-to-write for 'orders' must be >= 0: got -1",
         "min-replicas-max-lag orders 0 | min-replicas-max-lag for 'orders' must be > 0: got 0",
-        "down-after-milliseconds nobody 5 | down-after-milliseconds for 'nobody' is about a primary"
+        "down-after-milliseconds nobody 5 | down-after-milliseconds for 'nobody' is about a master"
             + " that no 'sentinel monitor' line names",
         "config-epoch orders x | config-epoch for 'orders' must be a whole number: got x",
         "known-replica orders 10.0.0.1 70000 | known-replica for 'orders' must have port <= 65535:"
@@ -382,7 +382,7 @@ class ReadSentinelLinesTest {
                 sentinel current-epoch y
                 """))
         .containsExactly(
-            "sentinel.conf:1: auth-pass for 'nobody' is about a primary that no 'sentinel monitor'"
+            "sentinel.conf:1: auth-pass for 'nobody' is about a master that no 'sentinel monitor'"
                 + " line names",
             "sentinel.conf:2: port must be a whole number: got x",
             "sentinel.conf:3: monitor for 'orders' must have quorum > 0: got 0",

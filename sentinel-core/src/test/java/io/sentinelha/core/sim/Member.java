@@ -53,7 +53,7 @@ public abstract class Member extends Host {
   /** How many replicas of a primary it knows. */
   public abstract int replicasOf(String primaryName);
 
-  /** What a crash would leave of its promises about a primary. */
+  /** What a crash would leave of its promises about a master. */
   public abstract Promises promises(String primaryName);
 
   /** News over a connection of its own. */

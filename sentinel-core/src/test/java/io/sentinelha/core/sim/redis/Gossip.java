@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What peers say and ask: hellos, questions about a primary, requests for a vote. */
+/** What peers say and ask: hellos, questions about a master, requests for a vote. */
 final class Gossip {
 
   private final RedisSentinel self;

@@ -21,7 +21,7 @@ final class State {
         masters.stream().map(State::of).toList());
   }
 
-  /** What a crash would leave of the promises about a primary. */
+  /** What a crash would leave of the promises about a master. */
   static Member.Promises promises(DurableState disk, String primaryName) {
     return disk.primaries().stream()
         .filter(p -> p.name().equals(primaryName))
