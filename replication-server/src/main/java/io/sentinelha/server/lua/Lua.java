@@ -1,0 +1,195 @@
+package io.sentinelha.server.lua;
+
+import static io.sentinelha.server.lua.Values.NIL;
+
+import org.jspecify.annotations.Nullable;
+
+/** One world of Lua: its globals, its limits, and the operations that metatables can change. */
+public final class Lua {
+
+  private static final int STEPS_PER_LOOK = 512;
+  private static final int LONGEST_META_CHAIN = 100;
+
+  /** In nodes of the syntax tree; far less than the data thread's stack holds. */
+  private static final int DEEPEST = 60_000;
+
+  private final LuaTable globals = new LuaTable();
+  private final LuaTable stringMetatable = new LuaTable();
+  private final Runnable watchdog;
+  private int steps;
+  private int depth;
+  int line;
+
+  /**
+   * A world without libraries.
+   *
+   * @param watchdog called every few microseconds of work; what it throws ends the script, and only
+   *     a {@link LuaError} can be caught there
+   */
+  public Lua(Runnable watchdog) {
+    this.watchdog = watchdog;
+  }
+
+  public LuaTable globals() {
+    return globals;
+  }
+
+  public LuaTable stringMetatable() {
+    return stringMetatable;
+  }
+
+  /** The line that runs, or ran last. */
+  public int line() {
+    return line;
+  }
+
+  /** Throws a {@link LuaError} with the position of a mistake. */
+  public LuaFunction compile(String source, String chunk) {
+    return new Closure(this, new Parser(new Lexer(source, chunk)).chunk(), new Variable.Cell[0]);
+  }
+
+  /** To be called in every loop whose length a script chooses. */
+  public void step() {
+    if (++steps == STEPS_PER_LOOK) {
+      steps = 0;
+      watchdog.run();
+      Heap.check(0);
+    }
+  }
+
+  /** Counts the stack, so that it never overflows in the middle of a command. */
+  void enter(int nodes) {
+    if (depth + nodes > DEEPEST) {
+      throw new LuaError("stack overflow");
+    }
+    depth += nodes;
+  }
+
+  void leave(int nodes) {
+    depth -= nodes;
+  }
+
+  public @Nullable LuaTable metatable(Object value) {
+    if (value instanceof LuaTable table) {
+      return table.metatable();
+    }
+    return value instanceof String ? stringMetatable : null;
+  }
+
+  public Object metamethod(Object value, String name) {
+    LuaTable metatable = metatable(value);
+    return metatable == null ? NIL : metatable.get(name);
+  }
+
+  /** Returns the first result. */
+  public Object apply(Object function, Object... arguments) {
+    return Values.at(call(function, arguments), 0);
+  }
+
+  public Object[] call(Object function, Object[] arguments) {
+    return call(function, arguments, "");
+  }
+
+  Object[] call(Object callee, Object[] arguments, String name) {
+    step();
+    enter(2);
+    try {
+      if (callee instanceof LuaFunction function) {
+        return function.call(arguments);
+      }
+      if (metamethod(callee, "__call") instanceof LuaFunction function) {
+        return function.call(prepend(callee, arguments));
+      }
+      throw misuse("call", callee, name);
+    } finally {
+      leave(2);
+    }
+  }
+
+  public static Object[] prepend(Object first, Object[] rest) {
+    Object[] all = new Object[rest.length + 1];
+    all[0] = first;
+    System.arraycopy(rest, 0, all, 1, rest.length);
+    return all;
+  }
+
+  /** {@code container[key]}; the name of the container is for errors, and may be empty. */
+  public Object index(Object container, Object key, String name) {
+    Object at = container;
+    for (int i = 0; i < LONGEST_META_CHAIN; i++) {
+      Object value = at instanceof LuaTable table ? table.get(key) : NIL;
+      Object handler = value == NIL ? metamethod(at, "__index") : NIL;
+      if (handler == NIL) {
+        if (at instanceof LuaTable) {
+          return value;
+        }
+        throw misuse("index", at, name);
+      }
+      if (handler instanceof LuaFunction) {
+        return apply(handler, at, key);
+      }
+      at = handler;
+    }
+    throw new LuaError("loop in gettable");
+  }
+
+  void assign(Object container, Object key, Object value, String name) {
+    Object at = container;
+    for (int i = 0; i < LONGEST_META_CHAIN; i++) {
+      Object handler = metamethod(at, "__newindex");
+      if (at instanceof LuaTable table && (handler == NIL || table.get(key) != NIL)) {
+        table.set(key, value);
+        return;
+      }
+      if (handler == NIL) {
+        throw misuse("index", at, name);
+      }
+      if (handler instanceof LuaFunction) {
+        apply(handler, at, key, value);
+        return;
+      }
+      at = handler;
+    }
+    throw new LuaError("loop in settable");
+  }
+
+  boolean isEqual(Object a, Object b) {
+    if (Values.rawEqual(a, b)) {
+      return true;
+    }
+    Object handler = a instanceof LuaTable ? common(a, b, "__eq") : NIL;
+    return handler != NIL && Values.isTrue(apply(handler, a, b));
+  }
+
+  public boolean isLess(Object a, Object b, boolean orEqual) {
+    if (a instanceof Double x && b instanceof Double y) {
+      return orEqual ? x <= y : x < y;
+    }
+    if (a instanceof String x && b instanceof String y) {
+      return orEqual ? x.compareTo(y) <= 0 : x.compareTo(y) < 0;
+    }
+    Object handler = common(a, b, orEqual ? "__le" : "__lt");
+    if (handler != NIL) {
+      return Values.isTrue(apply(handler, a, b));
+    }
+    if (orEqual && common(a, b, "__lt") != NIL) {
+      return !isLess(b, a, false);
+    }
+    String left = Values.type(a);
+    String right = Values.type(b);
+    throw new LuaError(
+        "attempt to compare "
+            + (left.equals(right) ? "two " + left + " values" : left + " with " + right));
+  }
+
+  private Object common(Object a, Object b, String name) {
+    Object handler = metamethod(a, name);
+    return handler == metamethod(b, name) ? handler : NIL;
+  }
+
+  static LuaError misuse(String action, Object value, String name) {
+    String kind = "a " + Values.type(value) + " value";
+    return new LuaError(
+        "attempt to " + action + " " + (name.isEmpty() ? kind : name + " (" + kind + ")"));
+  }
+}

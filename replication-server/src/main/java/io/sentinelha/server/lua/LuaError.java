@@ -1,0 +1,46 @@
+package io.sentinelha.server.lua;
+
+/** An error that a script can catch. It learns its position from the functions that it leaves. */
+public final class LuaError extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  private transient Object value;
+  private int level;
+  private String origin = "";
+
+  /** With the position in the running function in front. */
+  public LuaError(String message) {
+    this(message, 1);
+  }
+
+  /** As Lua's {@code error(value, level)}; level 0 adds no position. */
+  public LuaError(Object value, int level) {
+    super(null, null, false, false);
+    this.value = value;
+    this.level = level;
+  }
+
+  void leaves(String chunk, int line) {
+    if (origin.isEmpty()) {
+      origin = chunk + ":" + line;
+    }
+    if (--level == 0 && Values.text(value) != null) {
+      value = chunk + ":" + line + ": " + Values.text(value);
+    }
+  }
+
+  public Object value() {
+    return value;
+  }
+
+  /** Chunk and line where it was raised. */
+  public String origin() {
+    return origin;
+  }
+
+  @Override
+  public String getMessage() {
+    return Values.show(value);
+  }
+}

@@ -1,0 +1,124 @@
+package io.sentinelha.server.lua;
+
+import static io.sentinelha.server.lua.Values.NIL;
+
+import java.util.function.DoubleBinaryOperator;
+
+/** What each operator does, and how tightly it binds. */
+final class Operators {
+
+  static final int UNARY_PRIORITY = 7;
+
+  private interface Operation {
+    Object apply(Lua lua, Object a, Object b);
+  }
+
+  private final Expression left;
+  private final Expression right;
+  private final int line;
+
+  private Operators(Expression left, Expression right, int line) {
+    this.left = left;
+    this.right = right;
+    this.line = line;
+  }
+
+  /** 0 for what is no binary operator. */
+  static int priority(String symbol) {
+    return switch (symbol) {
+      case "or" -> 1;
+      case "and" -> 2;
+      case "<", ">", "<=", ">=", "==", "~=" -> 3;
+      case ".." -> 4;
+      case "+", "-" -> 5;
+      case "*", "/", "%" -> 6;
+      case "^" -> 8;
+      default -> 0;
+    };
+  }
+
+  static Expression unary(String symbol, Expression operand, int line) {
+    Operators of = new Operators(operand, new Expression.Constant(0.0), line);
+    return switch (symbol) {
+      case "not" -> frame -> !Values.isTrue(operand.value(frame));
+      case "-" -> of.arithmetic("__unm", (a, unused) -> -a);
+      default -> of.strict((lua, a, unused) -> of.length(a));
+    };
+  }
+
+  static Expression binary(String symbol, Expression left, Expression right, int line) {
+    Operators of = new Operators(left, right, line);
+    return switch (symbol) {
+      case "or" -> of.lazy(true);
+      case "and" -> of.lazy(false);
+      case "==" -> of.strict(Lua::isEqual);
+      case "~=" -> of.strict((lua, a, b) -> !lua.isEqual(a, b));
+      case "<" -> of.strict((lua, a, b) -> lua.isLess(a, b, false));
+      case "<=" -> of.strict((lua, a, b) -> lua.isLess(a, b, true));
+      case ">" -> of.strict((lua, x, y) -> lua.isLess(y, x, false));
+      case ">=" -> of.strict((lua, x, y) -> lua.isLess(y, x, true));
+      case ".." -> of.strict(of::concatenate);
+      case "+" -> of.arithmetic("__add", (a, b) -> a + b);
+      case "-" -> of.arithmetic("__sub", (a, b) -> a - b);
+      case "*" -> of.arithmetic("__mul", (a, b) -> a * b);
+      case "/" -> of.arithmetic("__div", (a, b) -> a / b);
+      case "%" -> of.arithmetic("__mod", (a, b) -> a - Math.floor(a / b) * b);
+      default -> of.arithmetic("__pow", Math::pow);
+    };
+  }
+
+  private Expression lazy(boolean decisive) {
+    return frame -> {
+      Object first = left.value(frame);
+      return Values.isTrue(first) == decisive ? first : right.value(frame);
+    };
+  }
+
+  private Expression strict(Operation operation) {
+    return frame -> {
+      Object a = left.value(frame);
+      Object b = right.value(frame);
+      return operation.apply(frame.at(line), a, b);
+    };
+  }
+
+  private Expression arithmetic(String metamethod, DoubleBinaryOperator operation) {
+    return strict(
+        (lua, a, b) -> {
+          Double x = Values.number(a);
+          Double y = Values.number(b);
+          return x != null && y != null
+              ? operation.applyAsDouble(x, y)
+              : fallBack(lua, metamethod, a, b, x == null);
+        });
+  }
+
+  private Object concatenate(Lua lua, Object a, Object b) {
+    String x = Values.text(a);
+    String y = Values.text(b);
+    if (x == null || y == null) {
+      return fallBack(lua, "__concat", a, b, x == null);
+    }
+    Heap.reserve((long) x.length() + y.length());
+    return x.concat(y);
+  }
+
+  private Object fallBack(Lua lua, String metamethod, Object a, Object b, boolean isLeftWrong) {
+    Object handler = lua.metamethod(lua.metamethod(a, metamethod) == NIL ? b : a, metamethod);
+    if (handler == NIL) {
+      String action = metamethod.equals("__concat") ? "concatenate" : "perform arithmetic on";
+      throw Lua.misuse(action, isLeftWrong ? a : b, (isLeftWrong ? left : right).name());
+    }
+    return lua.apply(handler, a, b);
+  }
+
+  private double length(Object value) {
+    if (value instanceof String text) {
+      return text.length();
+    }
+    if (value instanceof LuaTable table) {
+      return table.length();
+    }
+    throw Lua.misuse("get length of", value, left.name());
+  }
+}

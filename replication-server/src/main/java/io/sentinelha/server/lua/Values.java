@@ -1,0 +1,93 @@
+package io.sentinelha.server.lua;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Types and conversions. A value is NIL, NULL, a Boolean, Double, String, LuaTable or LuaFunction.
+ */
+public final class Values {
+
+  private enum Marker {
+    NIL,
+    NULL
+  }
+
+  public static final Object NIL = Marker.NIL;
+
+  /** JSON's null, the only userdata. */
+  public static final Object NULL = Marker.NULL;
+
+  static final Object[] NONE = {};
+
+  private Values() {}
+
+  public static boolean isTrue(Object value) {
+    return value instanceof Boolean flag ? flag : value != NIL;
+  }
+
+  public static String type(Object value) {
+    if (value instanceof Marker) {
+      return value == NIL ? "nil" : "userdata";
+    }
+    if (value instanceof String) {
+      return "string";
+    }
+    if (value instanceof Double) {
+      return "number";
+    }
+    if (value instanceof Boolean) {
+      return "boolean";
+    }
+    return value instanceof LuaTable ? "table" : "function";
+  }
+
+  /** A number, or a string that spells one; else null. */
+  public static @Nullable Double number(Object value) {
+    if (value instanceof Double number) {
+      return number;
+    }
+    return value instanceof String text ? NumberText.parse(text) : null;
+  }
+
+  /** A string, or a number as one; else null. */
+  public static @Nullable String text(Object value) {
+    if (value instanceof String text) {
+      return text;
+    }
+    return value instanceof Double number ? NumberText.of(number) : null;
+  }
+
+  /** What tostring makes of a value without a metatable. */
+  public static String show(Object value) {
+    String text = text(value);
+    if (text != null) {
+      return text;
+    }
+    if (value instanceof Marker) {
+      return value == NIL ? "nil" : "userdata: (nil)";
+    }
+    return value instanceof Boolean
+        ? value.toString()
+        : String.format("%s: 0x%08x", type(value), System.identityHashCode(value));
+  }
+
+  public static boolean rawEqual(Object a, Object b) {
+    return (a instanceof Double x && b instanceof Double y)
+        ? x.doubleValue() == y.doubleValue()
+        : a.equals(b);
+  }
+
+  /** C's cast on x86-64, where what does not fit becomes the smallest number. */
+  public static long truncate(double number) {
+    return number < 0x1p63 ? (long) number : Long.MIN_VALUE;
+  }
+
+  /** One of several values; nil where there are too few. */
+  public static Object at(Object[] values, int index) {
+    return index < values.length ? values[index] : NIL;
+  }
+
+  public static Object[] several(Object... values) {
+    return values;
+  }
+}

@@ -1,0 +1,169 @@
+package io.sentinelha.server.lua.library;
+
+import static io.sentinelha.server.lua.Values.several;
+import static io.sentinelha.server.lua.library.Given.define;
+
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaTable;
+import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
+
+/** The libraries {@code math} and {@code bit}. */
+final class MathLibrary {
+
+  /** POSIX's rand48, so that a seed gives the numbers that it gives in Redis. */
+  private long random = 0x1234ABCD330EL;
+
+  private MathLibrary() {}
+
+  static LuaTable math() {
+    LuaTable math = LuaTable.of("pi", Math.PI).set("huge", Double.POSITIVE_INFINITY);
+    unary(
+        math,
+        Map.of(
+            "abs",
+            Math::abs,
+            "ceil",
+            Math::ceil,
+            "floor",
+            Math::floor,
+            "sqrt",
+            Math::sqrt,
+            "exp",
+            Math::exp,
+            "log",
+            Math::log,
+            "log10",
+            Math::log10,
+            "deg",
+            Math::toDegrees,
+            "rad",
+            Math::toRadians));
+    unary(
+        math,
+        Map.of(
+            "sin",
+            Math::sin,
+            "cos",
+            Math::cos,
+            "tan",
+            Math::tan,
+            "asin",
+            Math::asin,
+            "acos",
+            Math::acos,
+            "atan",
+            Math::atan,
+            "sinh",
+            Math::sinh,
+            "cosh",
+            Math::cosh,
+            "tanh",
+            Math::tanh));
+    define(math, "atan2", a -> Math.atan2(a.number(1), a.number(2)));
+    define(math, "pow", a -> Math.pow(a.number(1), a.number(2)));
+    define(math, "fmod", a -> a.number(1) % a.number(2));
+    define(math, "ldexp", a -> Math.scalb(a.number(1), a.integer(2)));
+    define(math, "modf", a -> wholeAndFraction(a.number(1)));
+    define(math, "frexp", a -> mantissaAndExponent(a.number(1)));
+    define(math, "min", a -> fold(a, (least, next) -> next < least ? next : least));
+    define(math, "max", a -> fold(a, (most, next) -> next > most ? next : most));
+    MathLibrary dice = new MathLibrary();
+    define(math, "random", dice::draw);
+    define(math, "randomseed", dice::seed);
+    return math.set("mod", math.get("fmod"));
+  }
+
+  static LuaTable bit() {
+    LuaTable bit = new LuaTable();
+    unary(
+        bit,
+        Map.of(
+            "tobit",
+            x -> bits(x),
+            "bnot",
+            x -> ~bits(x),
+            "bswap",
+            x -> Integer.reverseBytes(bits(x))));
+    Map.<String, IntBinaryOperator>of(
+            "band", (x, y) -> x & y, "bor", (x, y) -> x | y, "bxor", (x, y) -> x ^ y)
+        .forEach(
+            (name, f) ->
+                define(
+                    bit,
+                    name,
+                    a -> (double) bits(fold(a, (x, y) -> f.applyAsInt(bits(x), bits(y))))));
+    Map.<String, IntBinaryOperator>of(
+            "lshift",
+            (x, n) -> x << n,
+            "rshift",
+            (x, n) -> x >>> n,
+            "arshift",
+            (x, n) -> x >> n,
+            "rol",
+            Integer::rotateLeft,
+            "ror",
+            Integer::rotateRight)
+        .forEach(
+            (name, f) ->
+                define(
+                    bit, name, a -> (double) f.applyAsInt(bits(a.number(1)), bits(a.number(2)))));
+    define(
+        bit,
+        "tohex",
+        a -> {
+          int digits = Math.max(-8, Math.min(8, a.integer(2, 8)));
+          return String.format(digits < 0 ? "%08X" : "%08x", bits(a.number(1)))
+              .substring(8 - Math.abs(digits));
+        });
+    return bit;
+  }
+
+  /** Rounded, modulo 2^32: the sum has the whole part in its lowest bits. */
+  private static int bits(double number) {
+    return (int) Double.doubleToRawLongBits(number + 0x1.8p52);
+  }
+
+  private static void unary(LuaTable library, Map<String, DoubleUnaryOperator> functions) {
+    functions.forEach((name, f) -> define(library, name, a -> f.applyAsDouble(a.number(1))));
+  }
+
+  private static double fold(Given a, DoubleBinaryOperator f) {
+    return IntStream.rangeClosed(2, a.count()).mapToDouble(a::number).reduce(a.number(1), f);
+  }
+
+  private static Object[] wholeAndFraction(double x) {
+    return several(
+        x < 0 ? Math.ceil(x) : Math.floor(x), Double.isInfinite(x) ? Math.copySign(0, x) : x % 1);
+  }
+
+  private static Object[] mantissaAndExponent(double x) {
+    int shift = Math.abs(x) < 1 ? 64 : 0; // Out of the subnormal range.
+    int exponent =
+        x == 0 || !Double.isFinite(x) ? 0 : Math.getExponent(Math.scalb(x, shift)) + 1 - shift;
+    return several(Math.scalb(x, -exponent), (double) exponent);
+  }
+
+  private Object seed(Given a) {
+    random = ((long) a.number(1) << 16) | 0x330E;
+    return several();
+  }
+
+  private Object draw(Given a) {
+    random = (random * 0x5DEECE66DL + 11) & ((1L << 48) - 1);
+    double share = (double) ((random >>> 17) % Integer.MAX_VALUE) / Integer.MAX_VALUE;
+    if (a.count() == 0) {
+      return share;
+    }
+    if (a.count() > 2) {
+      throw new LuaError("wrong number of arguments");
+    }
+    int least = a.count() == 2 ? a.integer(1) : 1;
+    int most = a.integer(a.count());
+    a.require(least <= most, a.count(), "interval is empty");
+    return Math.floor(share * (1.0 + most - least)) + least;
+  }
+}

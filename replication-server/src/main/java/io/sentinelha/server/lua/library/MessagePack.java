@@ -1,0 +1,109 @@
+package io.sentinelha.server.lua.library;
+
+import static io.sentinelha.server.lua.library.Given.define;
+
+import io.sentinelha.server.lua.Heap;
+import io.sentinelha.server.lua.Lua;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The library {@code cmsgpack}, and its writer. The codes are those of msgpack.org's specification.
+ */
+final class MessagePack {
+
+  /** Deeper tables are written as nil, which also ends cycles. */
+  private static final int DEEPEST = 16;
+
+  private final Lua lua;
+  private final StringBuilder out = new StringBuilder();
+
+  private MessagePack(Lua lua) {
+    this.lua = lua;
+  }
+
+  static LuaTable library(Lua lua) {
+    LuaTable library = new LuaTable();
+    define(library, "pack", a -> new MessagePack(lua).pack(a));
+    define(library, "unpack", a -> new MessagePackReader(lua, a.text(1)).values(Integer.MAX_VALUE));
+    define(
+        library, "unpack_one", a -> new MessagePackReader(lua, a.text(1)).some(1, a.integer(2, 0)));
+    define(
+        library,
+        "unpack_limit",
+        a -> new MessagePackReader(lua, a.text(1)).some(a.integer(2), a.integer(3, 0)));
+    return library;
+  }
+
+  private String pack(Given a) {
+    a.require(a.count() > 0, 0, "MessagePack pack needs input.");
+    for (Object value : a.from(1)) {
+      write(value, 0);
+    }
+    return out.toString();
+  }
+
+  private void write(Object value, int depth) {
+    lua.step();
+    if (value instanceof String text) {
+      if (text.length() < 32) {
+        code(0xa0 + text.length());
+      } else {
+        sized(0xd9, 1, text.length());
+      }
+      Heap.append(out, text);
+    } else if (value instanceof Double number) {
+      number(number);
+    } else if (value instanceof LuaTable table && depth < DEEPEST) {
+      table(table, depth + 1);
+    } else {
+      code(value instanceof Boolean flag ? (flag ? 0xc3 : 0xc2) : 0xc0);
+    }
+  }
+
+  private void number(double number) {
+    long whole = Values.truncate(number);
+    if ((double) whole != number) {
+      boolean isShort = (float) number == number;
+      code(isShort ? 0xca : 0xcb);
+      Heap.append(out, Binary.writeReal(number, isShort ? Float.BYTES : Double.BYTES));
+    } else if (whole >= -32 && whole < 128) {
+      code((int) whole);
+    } else {
+      sized(whole < 0 ? 0xd0 : 0xcc, 1, whole);
+    }
+  }
+
+  private void table(LuaTable table, int depth) {
+    List<Object> keys = table.keys();
+    boolean isArray =
+        IntStream.rangeClosed(1, keys.size()).allMatch(i -> table.at(i) != Values.NIL);
+    if (keys.size() < 16) {
+      code((isArray ? 0x90 : 0x80) + keys.size());
+    } else {
+      sized(isArray ? 0xdc : 0xde, 2, keys.size());
+    }
+    for (Object key : keys) {
+      if (!isArray) {
+        write(key, depth);
+      }
+      write(table.get(key), depth);
+    }
+  }
+
+  /** In the shortest form that fits; each next code has twice the bytes. */
+  private void sized(int code, int bytes, long number) {
+    if (bytes == Long.BYTES || (number < 0 ? ~number << 1 : number) >>> (8 * bytes) == 0) {
+      code(code);
+      Heap.append(out, Binary.write(number, bytes));
+    } else {
+      sized(code + 1, 2 * bytes, number);
+    }
+  }
+
+  private void code(int code) {
+    Heap.append(out, Binary.write(code, 1));
+  }
+}

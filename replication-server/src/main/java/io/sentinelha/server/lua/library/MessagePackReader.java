@@ -1,0 +1,99 @@
+package io.sentinelha.server.lua.library;
+
+import io.sentinelha.server.lua.Heap;
+import io.sentinelha.server.lua.Lua;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Reads MessagePack; as in Redis, without its binary and extension types. */
+final class MessagePackReader {
+
+  private static final int DEEPEST = 4_000;
+
+  private final Lua lua;
+  private final String data;
+  private int at;
+
+  MessagePackReader(Lua lua, String data) {
+    this.lua = lua;
+    this.data = data;
+  }
+
+  /** Where to go on, or -1 at the end, and then the values. */
+  Object[] some(int limit, int offset) {
+    if (limit < 0 || offset < 0) {
+      throw new LuaError(
+          "Invalid request to unpack with offset of " + offset + " and limit of " + limit + ".");
+    }
+    if (offset > data.length()) {
+      throw new LuaError(
+          "Start offset " + offset + " greater than input length " + data.length() + ".");
+    }
+    if (limit == 0 && offset == 0) {
+      return values(Integer.MAX_VALUE);
+    }
+    at = offset;
+    Object[] values = values(limit);
+    return Lua.prepend(at == data.length() ? -1.0 : at, values);
+  }
+
+  Object[] values(int limit) {
+    List<Object> values = new ArrayList<>();
+    while (at < data.length() && values.size() < limit) {
+      if (values.size() == Given.MOST_RESULTS) {
+        throw new LuaError("too many values at once; use unpack_one or unpack_limit");
+      }
+      values.add(read(0));
+    }
+    return values.toArray();
+  }
+
+  private Object read(int depth) {
+    lua.step();
+    int code = take(1).charAt(0);
+    if (code < 0x80 || code >= 0xe0) {
+      return (double) (byte) code;
+    }
+    if (code < 0xc0) {
+      return code >= 0xa0 ? take(code & 31) : table(code & 15, code < 0x90, depth);
+    }
+    return switch (code) {
+      case 0xc0 -> Values.NIL;
+      case 0xc2, 0xc3 -> code == 0xc3;
+      case 0xca, 0xcb -> Binary.real(take(4L << (code & 1)));
+      case 0xcc, 0xcd, 0xce, 0xcf -> Binary.unsigned(take(1L << (code & 3)));
+      case 0xd0, 0xd1, 0xd2, 0xd3 -> Binary.signed(take(1L << (code & 3)));
+      case 0xd9, 0xda, 0xdb -> take(Binary.read(take(1L << (code - 0xd9))));
+      case 0xdc, 0xdd, 0xde, 0xdf ->
+          table(Binary.read(take(2L << (code & 1))), code >= 0xde, depth);
+      default -> throw new LuaError("Bad data format in input.");
+    };
+  }
+
+  private LuaTable table(long size, boolean isMap, int depth) {
+    if (depth == DEEPEST) {
+      throw new LuaError("stack overflow (MessagePack is nested too deeply)");
+    }
+    // Made in its size, so that a nil in an array does not end it.
+    int items = isMap ? 0 : (int) Math.min(size, data.length() - at);
+    Heap.reserve((long) Long.BYTES * items);
+    LuaTable table = new LuaTable(Collections.nCopies(items, Values.NIL).toArray());
+    for (long i = 1; i <= size; i++) {
+      table.set(isMap ? read(depth + 1) : (Object) (double) i, read(depth + 1));
+    }
+    return table;
+  }
+
+  private String take(long count) {
+    if (count > data.length() - at) {
+      throw new LuaError("Missing bytes in input.");
+    }
+    Heap.reserve(count);
+    at += (int) count;
+    return data.substring(at - (int) count, at);
+  }
+}

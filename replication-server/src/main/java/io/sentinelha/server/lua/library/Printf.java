@@ -1,0 +1,104 @@
+package io.sentinelha.server.lua.library;
+
+import io.sentinelha.server.lua.Heap;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.NumberText;
+import io.sentinelha.server.lua.Values;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One conversion of {@code string.format}, as C's printf does it.
+ *
+ * @param precision -1 if none is given
+ */
+record Printf(String flags, int width, int precision, String conversion) {
+
+  private static final Pattern SPECIFICATION =
+      Pattern.compile("(?s)%([-+ #0]{0,5})(\\d{0,2})(?:\\.(\\d{0,2}))?(.?)");
+
+  static String format(Given a) {
+    String template = a.text(1);
+    StringBuilder result = new StringBuilder();
+    int copied = 0;
+    int position = 1;
+    for (Matcher found = SPECIFICATION.matcher(template); found.find(); copied = found.end()) {
+      Printf one =
+          new Printf(
+              found.group(1),
+              Integer.parseInt("0" + found.group(2)),
+              found.group(3) == null ? -1 : Integer.parseInt("0" + found.group(3)),
+              found.group(4));
+      Heap.append(result, template.substring(copied, found.start()));
+      Heap.append(result, found.group().equals("%%") ? "%" : one.convert(a, ++position));
+    }
+    Heap.append(result, template.substring(copied));
+    return result.toString();
+  }
+
+  private String convert(Given a, int position) {
+    a.require(position <= a.count(), position, "no value");
+    return switch (conversion) {
+      case "d", "i" -> signed(Long.toString(Values.truncate(a.number(position))), true);
+      case "u" -> unsigned(a.number(position), 10, "");
+      case "o" -> unsigned(a.number(position), 8, "0");
+      case "x" -> unsigned(a.number(position), 16, "0x");
+      case "e", "f", "g" ->
+          signed(
+              NumberText.format(
+                  a.number(position), conversion.charAt(0), precision < 0 ? 6 : precision),
+              false);
+      case "X", "E", "G" ->
+          new Printf(flags, width, precision, conversion.toLowerCase(Locale.ROOT))
+              .convert(a, position)
+              .toUpperCase(Locale.ROOT);
+      case "c" -> padded(String.valueOf((char) (a.integer(position) & 0xff)));
+      case "s" -> padded(cut(a.text(position)));
+      case "q" -> quoted(a.text(position));
+      default ->
+          throw new LuaError(
+              conversion.matches("\\d")
+                  ? "invalid format (width or precision too long)"
+                  : "invalid option '%" + conversion + "' to 'format'");
+    };
+  }
+
+  private static String quoted(String text) {
+    Heap.reserve(8L * text.length());
+    return '"'
+        + text.replaceAll("[\"\\\\\n]", "\\\\$0").replace("\r", "\\r").replace("\0", "\\000")
+        + '"';
+  }
+
+  private String cut(String text) {
+    return precision < 0 ? text : text.substring(0, Math.min(precision, text.length()));
+  }
+
+  private String unsigned(double number, int radix, String prefix) {
+    long bits = Binary.bits(number);
+    return number(
+        flags.contains("#") && bits != 0 ? prefix : "", Long.toUnsignedString(bits, radix), true);
+  }
+
+  private String signed(String text, boolean isWhole) {
+    if (text.startsWith("-")) {
+      return number("-", text.substring(1), isWhole);
+    }
+    return number(flags.contains("+") ? "+" : flags.contains(" ") ? " " : "", text, isWhole);
+  }
+
+  private String number(String prefix, String digits, boolean isWhole) {
+    boolean fills =
+        flags.contains("0")
+            && !flags.contains("-")
+            && (isWhole || Character.isDigit(digits.charAt(0)));
+    int least = isWhole && precision >= 0 ? precision : fills ? width - prefix.length() : 0;
+    return padded(prefix + "0".repeat(Math.max(0, least - digits.length())) + digits);
+  }
+
+  private String padded(String text) {
+    String blanks = " ".repeat(Math.max(0, width - text.length()));
+    return flags.contains("-") ? text.concat(blanks) : blanks.concat(text);
+  }
+}

@@ -1,0 +1,164 @@
+package io.sentinelha.server.lua.library;
+
+import static io.sentinelha.server.lua.Values.NIL;
+import static io.sentinelha.server.lua.Values.several;
+import static io.sentinelha.server.lua.library.Given.define;
+
+import io.sentinelha.server.lua.Heap;
+import io.sentinelha.server.lua.Lua;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaFunction;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
+
+/** The library {@code string}. Each character of a string is one byte. */
+final class StringLibrary {
+
+  private final Lua lua;
+
+  private StringLibrary(Lua lua) {
+    this.lua = lua;
+  }
+
+  static LuaTable of(Lua lua) {
+    StringLibrary strings = new StringLibrary(lua);
+    LuaTable library = new LuaTable();
+    define(library, "len", a -> (double) a.text(1).length());
+    define(library, "sub", a -> part(a.text(1), a.integer(2), a.integer(3, -1)));
+    define(library, "reverse", a -> copy(a.text(1)).reverse().toString());
+    define(library, "upper", a -> shift(a.text(1), 'a', 'A'));
+    define(library, "lower", a -> shift(a.text(1), 'A', 'a'));
+    define(library, "rep", StringLibrary::repeat);
+    define(library, "byte", StringLibrary::codes);
+    define(library, "char", StringLibrary::characters);
+    define(library, "format", Printf::format);
+    define(library, "find", a -> strings.search(a, true));
+    define(library, "match", a -> strings.search(a, false));
+    define(library, "gmatch", strings::matches);
+    define(library, "gsub", strings::substitute);
+    return library.set("gfind", library.get("gmatch"));
+  }
+
+  private static int position(String text, int given) {
+    return given < 0 ? Math.max(0, text.length() + given + 1) : given;
+  }
+
+  private static String part(String text, int first, int last) {
+    int from = Math.max(1, position(text, first));
+    int to = Math.min(text.length(), position(text, last));
+    Heap.reserve((long) to - from);
+    return from > to ? "" : text.substring(from - 1, to);
+  }
+
+  private static StringBuilder copy(String text) {
+    Heap.reserve(2L * text.length());
+    return new StringBuilder(text);
+  }
+
+  private static String shift(String text, char fromAlphabet, char toAlphabet) {
+    StringBuilder shifted = copy(text);
+    for (int i = 0; i < text.length(); i++) {
+      int letter = text.charAt(i) - fromAlphabet;
+      if (letter >= 0 && letter < 26) {
+        shifted.setCharAt(i, (char) (toAlphabet + letter));
+      }
+    }
+    return shifted.toString();
+  }
+
+  private static Object repeat(Given a) {
+    Heap.reserve((long) a.text(1).length() * a.integer(2));
+    return a.text(1).repeat(Math.max(0, a.integer(2)));
+  }
+
+  private static Object codes(Given a) {
+    String part = part(a.text(1), a.integer(2, 1), a.integer(3, a.integer(2, 1)));
+    if (part.length() >= Given.MOST_RESULTS) {
+      throw new LuaError("stack overflow (string slice too long)");
+    }
+    return part.chars().asDoubleStream().boxed().toArray();
+  }
+
+  private static Object characters(Given a) {
+    StringBuilder text = new StringBuilder();
+    for (int i = 1; i <= a.count(); i++) {
+      a.require(a.integer(i) >= 0 && a.integer(i) <= 255, i, "invalid value");
+      text.append((char) a.integer(i));
+    }
+    return text.toString();
+  }
+
+  private Object search(Given a, boolean wantsPlace) {
+    String text = a.text(1);
+    String pattern = a.text(2);
+    int from = Math.max(0, Math.min(text.length(), position(text, a.integer(3, 1)) - 1));
+    if (wantsPlace && (Values.isTrue(a.get(4)) || LuaPattern.isPlain(pattern))) {
+      int at = text.indexOf(pattern, from);
+      return at < 0 ? NIL : several(at + 1.0, (double) at + pattern.length());
+    }
+    LuaPattern match = new LuaPattern(lua, pattern, text, from);
+    if (!match.find()) {
+      return NIL;
+    }
+    return wantsPlace
+        ? Lua.prepend(match.start() + 1.0, Lua.prepend((double) match.end(), match.captures()))
+        : match.results();
+  }
+
+  private LuaFunction matches(Given a) {
+    String text = a.text(1);
+    LuaPattern match =
+        new LuaPattern(lua, (a.text(2).startsWith("^") ? "%" : "") + a.text(2), text, 0);
+    return unused -> match.find() ? match.results() : several();
+  }
+
+  private Object substitute(Given a) {
+    String text = a.text(1);
+    LuaPattern match = new LuaPattern(lua, a.text(2), text, 0);
+    String template = Values.text(a.get(3));
+    a.require(
+        template != null || a.get(3) instanceof LuaTable || a.get(3) instanceof LuaFunction,
+        3,
+        "string/function/table expected");
+    StringBuilder result = new StringBuilder();
+    int count = 0;
+    int copied = 0;
+    for (; count < a.integer(4, Integer.MAX_VALUE) && match.find(); count++) {
+      Heap.append(result, text.substring(copied, match.start()));
+      Heap.append(result, template != null ? expand(template, match) : lookUp(a.get(3), match));
+      copied = match.end();
+    }
+    Heap.append(result, text.substring(copied));
+    return several(result.toString(), (double) count);
+  }
+
+  private static CharSequence expand(String template, LuaPattern match) {
+    StringBuilder result = new StringBuilder();
+    for (int i = 0; i < template.length(); i++) {
+      boolean isEscaped = template.charAt(i) == '%' && i + 1 < template.length();
+      char next = template.charAt(isEscaped ? ++i : i);
+      if (isEscaped && next >= '0' && next <= '9') {
+        Object capture = next == '0' ? match.whole() : Values.at(match.results(), next - '1');
+        if (capture == NIL) {
+          throw new LuaError("invalid capture index");
+        }
+        Heap.append(result, Values.show(capture));
+      } else {
+        result.append(next);
+      }
+    }
+    return result;
+  }
+
+  private String lookUp(Object source, LuaPattern match) {
+    Object value =
+        source instanceof LuaTable
+            ? lua.index(source, match.results()[0], "")
+            : lua.apply(source, match.results());
+    String text = Values.isTrue(value) ? Values.text(value) : match.whole();
+    if (text == null) {
+      throw new LuaError("invalid replacement value (a " + Values.type(value) + ")");
+    }
+    return text;
+  }
+}

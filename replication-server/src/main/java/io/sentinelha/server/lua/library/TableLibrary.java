@@ -1,0 +1,130 @@
+package io.sentinelha.server.lua.library;
+
+import static io.sentinelha.server.lua.Values.NIL;
+import static io.sentinelha.server.lua.Values.several;
+import static io.sentinelha.server.lua.library.Given.define;
+
+import io.sentinelha.server.lua.Heap;
+import io.sentinelha.server.lua.Lua;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
+
+/** The library {@code table}. */
+final class TableLibrary {
+
+  private final Lua lua;
+
+  private TableLibrary(Lua lua) {
+    this.lua = lua;
+  }
+
+  static LuaTable of(Lua lua) {
+    TableLibrary tables = new TableLibrary(lua);
+    LuaTable library = new LuaTable();
+    define(library, "getn", a -> (double) a.table(1).length());
+    define(
+        library,
+        "maxn",
+        a ->
+            a.table(1).keys().stream()
+                .mapToDouble(key -> key instanceof Double n ? n : 0)
+                .reduce(0, Math::max));
+    define(library, "insert", tables::insert);
+    define(library, "remove", TableLibrary::remove);
+    define(library, "concat", TableLibrary::concat);
+    define(library, "sort", tables::sort);
+    define(library, "foreach", a -> tables.visit(a, a.table(1).keys()));
+    define(
+        library,
+        "foreachi",
+        a ->
+            tables.visit(
+                a,
+                IntStream.rangeClosed(1, a.table(1).length()).asDoubleStream().boxed().toList()));
+    return library;
+  }
+
+  private Object insert(Given a) {
+    LuaTable table = a.table(1);
+    if (a.count() != 2 && a.count() != 3) {
+      throw new LuaError("wrong number of arguments to 'insert'");
+    }
+    int end = table.length() + 1;
+    int position = a.count() == 2 ? end : a.integer(2);
+    for (int i = end; i > position; i--) {
+      lua.step();
+      table.setAt(i, table.at(i - 1));
+    }
+    table.setAt(position, a.get(a.count()));
+    return several();
+  }
+
+  private static Object remove(Given a) {
+    LuaTable table = a.table(1);
+    int last = table.length();
+    int position = a.integer(2, last);
+    if (position < 1 || position > last) {
+      return several();
+    }
+    Object removed = table.at(position);
+    for (int i = position; i <= last; i++) {
+      table.setAt(i, table.at(i + 1));
+    }
+    return removed;
+  }
+
+  private static Object concat(Given a) {
+    LuaTable table = a.table(1);
+    String separator = a.has(2) ? a.text(2) : "";
+    int last = a.integer(4, table.length());
+    StringBuilder all = new StringBuilder();
+    for (int i = a.integer(3, 1); i <= last; i++) {
+      String text = Values.text(table.at(i));
+      if (text == null) {
+        throw new LuaError(
+            "invalid value ("
+                + Values.type(table.at(i))
+                + ") at index "
+                + i
+                + " in table for 'concat'");
+      }
+      Heap.append(all, text);
+      Heap.append(all, i < last ? separator : "");
+    }
+    return all.toString();
+  }
+
+  private Object sort(Given a) {
+    LuaTable table = a.table(1);
+    BiPredicate<Object, Object> isLess =
+        a.has(2)
+            ? (x, y) -> Values.isTrue(lua.apply(a.get(2), x, y))
+            : (x, y) -> lua.isLess(x, y, false);
+    Heap.reserve(2L * Long.BYTES * table.length());
+    Object[] items = IntStream.rangeClosed(1, table.length()).mapToObj(table::at).toArray();
+    try {
+      Arrays.sort(items, (x, y) -> isLess.test(x, y) ? -1 : isLess.test(y, x) ? 1 : 0);
+    } catch (IllegalArgumentException e) {
+      throw new LuaError("invalid order function for sorting");
+    }
+    for (int i = 0; i < items.length; i++) {
+      table.setAt(i + 1, items[i]);
+    }
+    return several();
+  }
+
+  private Object visit(Given a, List<?> keys) {
+    for (Object key : keys) {
+      Object result = lua.apply(a.get(2), key, a.table(1).get(key));
+      if (result != NIL) {
+        return result;
+      }
+    }
+    return several();
+  }
+}
