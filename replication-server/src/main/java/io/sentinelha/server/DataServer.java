@@ -77,7 +77,7 @@ public final class DataServer implements AutoCloseable {
    */
   public static DataServer start(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
       throws ConfigException, ListenException {
-    IoEventLoopGroup group = EventLoops.create(1, "data");
+    IoEventLoopGroup group = EventLoops.forScripts("data");
     HelperThread snapshots = new HelperThread("snapshot", true);
     HelperThread syncs = new HelperThread("sync", false);
     HelperThread transfers = new HelperThread("transfer", true);

@@ -126,7 +126,6 @@ final class DormantSettings {
 
   private void process() {
     text("bind-source-addr", "");
-    number("busy-reply-threshold", 5_000, 0, Long.MAX_VALUE, "lua-time-limit");
     flag("crash-log-enabled", true);
     flag("crash-memcheck-enabled", true);
     add(TextSetting.oneOf("enable-module-command", "no", "no", "yes", "local"));

@@ -3,6 +3,7 @@ package io.sentinelha.server.command;
 import io.sentinelha.resp.command.AclCommands;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.script.ScriptCommands;
 import java.util.List;
 
 /** All families of commands. A new one needs a line here, and nothing else outside of its files. */
@@ -31,7 +32,7 @@ public final class Families {
         new BitCommands(),
         new HyperLogLogCommands(),
         new GeoCommands(),
-        new ScriptCommands(),
+        ScriptCommands::register,
         UnusedSettings::register);
   }
 

@@ -40,8 +40,6 @@ final class InfoMemory implements InfoLines {
     bytes(line, "total_system_memory", engine.observed().machine().totalBytes());
     bytes(line, "used_memory_lua", 0);
     bytes(line, "used_memory_scripts", 0);
-    line.accept("number_of_cached_scripts", 0);
-    line.accept("number_of_functions", 0);
     line.accept("number_of_libraries", engine.databases().libraries().size());
     bytes(line, "maxmemory", engine.memory().eviction().limit());
     line.accept("maxmemory_policy", engine.memory().eviction().policy().word());

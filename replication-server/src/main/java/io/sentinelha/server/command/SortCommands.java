@@ -48,7 +48,9 @@ final class SortCommands implements CommandFamily {
     Value value = item instanceof Entry entry ? entry.value() : null;
     List<byte[]> elements = elements(call, item, value);
     boolean sorts = options.sorts();
-    if (!sorts && value instanceof SetValue && options.store() > 0) {
+    if (!sorts
+        && value instanceof SetValue
+        && (options.store() > 0 || call.engine().executor().isInScript())) {
       // What is stored must be the same on replicas, whatever the order of the set there.
       options = options.alphabetical();
       sorts = true;

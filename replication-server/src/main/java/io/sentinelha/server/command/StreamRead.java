@@ -88,6 +88,12 @@ final class StreamRead {
     for (; i < args.count() && firstKey < 0; i++) {
       int more = args.count() - i - 1;
       if (args.is(i, "BLOCK") && more > 0) {
+        if (call.engine().executor().isInScript()) {
+          throw CommandError.of(
+              "ERR "
+                  + call.command().name()
+                  + " command is not allowed with BLOCK option from scripts");
+        }
         millis = timeout(++i);
       } else if (args.is(i, "COUNT") && more > 0) {
         most = Math.max(0, args.number(++i));

@@ -59,7 +59,7 @@ public final class Ending {
   /** Ends the server, now or a little later; returns why it does not. */
   @Nullable CommandError request(EndStep.Wish wish) {
     EndDelay waiting = delay;
-    if (waiting != null && !wish.now()) {
+    if (waiting != null && !wish.now() && !engine.executor().isInScript()) {
       if (pending != null) {
         return null;
       }

@@ -38,6 +38,7 @@ public final class Eviction {
   private static final int KEYS_PER_LOOK = 16;
 
   private final Engine engine;
+  private boolean wasFull;
   private final Memory memory;
   private final SplittableRandom random;
   private final EvictionPool pool = new EvictionPool();
@@ -102,10 +103,17 @@ public final class Eviction {
   }
 
   private @Nullable CommandError check(Client client, Command command, Args args) {
-    if (most.value() == 0 || makeRoom()) {
-      return null;
+    if (!engine.executor().isInScript()) {
+      wasFull = most.value() > 0 && !makeRoom();
     }
-    return growsMemory(client, command) ? OOM : null;
+    return wasFull && growsMemory(client, command) ? OOM : null;
+  }
+
+  /** Refuses if memory was short when the running command began. */
+  public void requireRoom() {
+    if (wasFull && most.value() > 0) {
+      throw OOM;
+    }
   }
 
   private static boolean growsMemory(Client client, Command command) {

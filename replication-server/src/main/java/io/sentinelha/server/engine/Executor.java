@@ -12,6 +12,7 @@ import io.sentinelha.resp.server.Dispatcher;
 import io.sentinelha.server.engine.DataSession.Queued;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs requests on data, one at a time, and queues those of a transaction. */
@@ -27,6 +28,7 @@ public final class Executor extends Dispatcher {
   private @Nullable Call call;
   private @Nullable Client current;
   private boolean inTransaction;
+  private boolean inScript;
   private @Nullable ReplyGate gate;
 
   Executor(Engine engine) {
@@ -129,7 +131,50 @@ public final class Executor extends Dispatcher {
             || queued(client).stream().allMatch(queued -> queued.command().has(flag)));
   }
 
+  /** Whether a command runs a script or a function. */
+  public static boolean isScript(Command command) {
+    return command.has(CommandFlag.NO_MANDATORY_KEYS);
+  }
+
+  @Override
+  protected boolean mayTakeLong(Client client, Command command) {
+    return client.isInTransaction()
+        ? isExec(command) && queued(client).stream().anyMatch(q -> isScript(q.command()))
+        : isScript(command);
+  }
+
+  public boolean isInScript() {
+    return inScript;
+  }
+
+  /**
+   * Runs a script as one step: time stands still, nothing waits, and its effects leave together.
+   */
+  public Object asScript(Supplier<Object> script) {
+    boolean wasInTransaction = inTransaction;
+    inTransaction = true;
+    inScript = true;
+    engine.holdTime(true);
+    try {
+      return script.get();
+    } finally {
+      engine.holdTime(false);
+      engine.propagator().mute(false);
+      inScript = false;
+      inTransaction = wasInTransaction;
+    }
+  }
+
+  /** Runs a command of a script, which has checked that it may. */
+  public void runForScript(Client client, Command command, Args args) {
+    run(new Call(engine, client, command, args), client, command, args);
+  }
+
   private void top(Client client, Command command, Args args) {
+    if (inScript) { // One of the few that are served beside a slow script; none of them writes.
+      runForScript(client, command, args);
+      return;
+    }
     Client outer = current;
     Call running = call;
     if (running == null || outer != null) { // A command may replay others, from a file.

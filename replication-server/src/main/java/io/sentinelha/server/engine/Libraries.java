@@ -11,17 +11,21 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sources of libraries of functions that a master or a file has brought. Nothing of them can be
- * called here; they are kept for servers that get our data and can.
- */
+/** The sources of the libraries of functions, which are saved and replicated with the data. */
 public final class Libraries {
 
   private static final String NAME = "name=";
 
   private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
+  private long version;
+
   public Libraries() {}
+
+  /** Another one after every change. */
+  public long version() {
+    return version;
+  }
 
   /**
    * The name of a library, which its first line says: {@code #!lua name=mylib}.
@@ -50,6 +54,7 @@ public final class Libraries {
   /** Adds a library, in the place of the one with its name. */
   public void put(byte[] source) {
     String name = name(source);
+    version++;
     sources.put(name == null ? new String(source, ISO_8859_1) : name, source);
   }
 
@@ -68,10 +73,12 @@ public final class Libraries {
 
   /** Removes a library; returns whether it was there. */
   public boolean remove(String name) {
+    version++;
     return sources.remove(name) != null;
   }
 
   public void clear() {
+    version++;
     sources.clear();
   }
 

@@ -47,6 +47,14 @@ public final class Monitors implements CommandObserver {
     if (command.has(CommandFlag.ADMIN) || command.has(CommandFlag.SKIP_MONITOR)) {
       return; // As Redis: what administrators do is not shown.
     }
+    show(client, command, args);
+  }
+
+  /** Shows a command now; a script comes before the commands that it calls. */
+  public void show(Client client, Command command, Args args) {
+    if (monitors.isEmpty()) {
+      return;
+    }
     byte[] line = line(client, command, args);
     for (Client monitor : monitors) {
       monitor.reply().raw(line);

@@ -22,6 +22,8 @@ public final class Propagator {
   private final Encoder pending = new Encoder();
   private final Encoder wrapped = new Encoder();
   private int effects;
+  private boolean isMuted;
+  private boolean isClosed;
 
   /** Of the first effect, and of the last. */
   private int firstDb = Propagation.NO_DATABASE;
@@ -32,6 +34,16 @@ public final class Propagator {
 
   void add(Propagation sink) {
     sinks.add(sink);
+  }
+
+  /** Whether effects are left out, because a script wants that. */
+  public void mute(boolean on) {
+    isMuted = on;
+  }
+
+  /** The server ends in the middle of a command: what it has done so far is never passed on. */
+  public void discard() {
+    isClosed = true;
   }
 
   /** Whether anybody takes effects. */
@@ -46,7 +58,7 @@ public final class Propagator {
 
   /** Adds an effect of the command that is running. */
   public void also(int db, byte[]... command) {
-    if (isActive()) {
+    if (!isMuted && isActive()) {
       select(db);
       pending.array(command.length);
       for (byte[] argument : command) {
@@ -58,7 +70,7 @@ public final class Propagator {
 
   /** Adds an effect: the request as it came. */
   void also(int db, Args args) {
-    if (isActive()) {
+    if (!isMuted && isActive()) {
       select(db);
       args.encode(pending);
       effects++;
@@ -98,7 +110,7 @@ public final class Propagator {
 
   /** As {@link #flush()}; not wrapped when every effect stands for itself. */
   void flush(boolean together) {
-    if (effects == 0) {
+    if (effects == 0 || isClosed) {
       return;
     }
     Encoder out = pending;

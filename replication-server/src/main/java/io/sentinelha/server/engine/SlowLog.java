@@ -56,7 +56,7 @@ public final class SlowLog implements SlowObserver {
 
   @Override
   public void slow(Client client, Command command, Args args, long nanos) {
-    if (command.has(CommandFlag.SKIP_SLOWLOG)) {
+    if (command.has(CommandFlag.SKIP_SLOWLOG) || engine.executor().isInScript()) {
       return;
     }
     entries.addFirst(

@@ -83,6 +83,10 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (server.interlude().isOn()) {
+      server.interlude().postpone(ctx.channel(), () -> channelRead(ctx, message));
+      return;
+    }
     ByteBuf in = (ByteBuf) message;
     try {
       if (!cut) {

@@ -35,14 +35,34 @@ public final class DumpPayload {
         out.u8(form.type());
         form.write();
       }
-      out.u8(RdbWriter.VERSION);
-      out.u8(RdbWriter.VERSION >>> 8);
-      out.i64(out.checksum());
-      out.flush();
+      finish(out);
     } catch (IOException e) {
       throw new IllegalStateException("an array cannot be written to", e);
     }
     return bytes.toByteArray();
+  }
+
+  /** As FUNCTION DUMP gives them. */
+  public static byte[] ofLibraries(List<byte[]> sources) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    RdbOutput out = RdbOutput.small(bytes::write, true);
+    try {
+      for (byte[] source : sources) {
+        out.u8(Types.FUNCTION);
+        out.string(source, 0, source.length);
+      }
+      finish(out);
+    } catch (IOException e) {
+      throw new IllegalStateException("an array cannot be written to", e);
+    }
+    return bytes.toByteArray();
+  }
+
+  private static void finish(RdbOutput out) throws IOException {
+    out.u8(RdbWriter.VERSION);
+    out.u8(RdbWriter.VERSION >>> 8);
+    out.i64(out.checksum());
+    out.flush();
   }
 
   /** Whether version and checksum of a payload are right. */

@@ -8,6 +8,7 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.engine.Executor;
 import io.sentinelha.server.engine.ReplyGate;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
@@ -143,7 +144,9 @@ final class SyncedWrites implements ReplyGate {
 
   @Override
   public void runs(Command command, Args args) {
-    if (command.has(CommandFlag.WRITE) && counts) {
+    // A script that finds its work done answers on the strength of an earlier write, too.
+    boolean isWritingScript = Executor.isScript(command) && !command.has(CommandFlag.READONLY);
+    if ((command.has(CommandFlag.WRITE) || isWritingScript) && counts) {
       mayWrite = true;
       restsOn = Math.max(restsOn, unconfirmed.runs(command, args));
     }

@@ -55,7 +55,7 @@ final class RestartedDataTest {
         .flatMap(command -> Stream.concat(Stream.of(command), command.subcommands().stream()))
         .filter(command -> command.has(CommandFlag.WRITE))
         .map(Command::fullName)
-        .filter(name -> !name.startsWith("function")) // They are refused.
+        .filter(name -> !name.startsWith("function")) // FunctionsTest has them.
         .forEach(missing::add);
     StreamMaker maker = new StreamMaker("restarts.txt");
     for (long seed = 1; seed < 200 && !missing.isEmpty(); seed++) {

@@ -31,6 +31,8 @@ final class StreamMaker {
           Grammar.of("lists-large.txt"),
           Grammar.of("sets-large.txt"),
           Grammar.of("zsets-large.txt"));
+  private final List<Grammar> scripted =
+      List.of(Grammar.of("strings.txt"), Grammar.of("lists.txt"), Grammar.of("bitmaps.txt"));
   private final Grammar blocking = Grammar.of("blocking.txt");
 
   /**
@@ -72,6 +74,8 @@ final class StreamMaker {
         steps.add(new Step(0, List.of("pexpire", key, "1")));
         steps.add(new Step(0, List.of()));
         steps.add(new Step(0, List.of("exists", key))); // Now it is gone on both.
+      } else if (dice >= 960) {
+        script(steps, values, random);
       } else if (dice < 25 && withLarge) {
         add(steps, one(large, random).make(values, random), values, random);
       } else {
@@ -139,6 +143,14 @@ final class StreamMaker {
         }
       }
     }
+  }
+
+  /** A command of a family whose replies have one order, from inside a script; or a computation. */
+  private void script(List<Step> steps, Values values, SplittableRandom random) {
+    for (List<String> words : commands(one(scripted, random).make(values, random))) {
+      steps.add(new Step(0, ScriptMaker.around(words, random)));
+    }
+    steps.add(new Step(0, ScriptMaker.computation(random)));
   }
 
   private void transaction(List<Step> steps, Values values, SplittableRandom random) {

@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Functions cannot be called here, and reach those who follow us as the master has them. */
+/** Functions can be called here, and reach those who follow us as the master has them. */
 final class FunctionsTest {
 
   @TempDir private Path folder;
@@ -43,6 +44,7 @@ final class FunctionsTest {
 
   /** A real server that follows has what the master has, and can call it. */
   private void assertInherited(Node ours) throws Exception {
+    assertThat(ours.line("FCALL fixed 0")).isEqualTo("$3\r\nnew\r\n");
     try (Node heir = Node.real(folder.resolve("heir"))) {
       heir.follow(ours).linked();
       assertThat(heir.line("FUNCTION LIST")).doesNotContain("gone").contains("added", "fixed");
@@ -111,11 +113,31 @@ final class FunctionsTest {
   }
 
   @Test
-  void clientsBringNone() throws Exception {
+  void whatAClientLoadsHereRunsOnRedis() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"))) {
-      assertThat(ours.line("FUNCTION LOAD x")).startsWith("-ERR This server does not run scripts");
-      assertThat(ours.line("FUNCTION RESTORE x")).startsWith("-ERR This server does not run");
-      assertThat(ours.line("FUNCTION DELETE x")).isEqualTo("-ERR Library not found\r\n");
+      load(ours, "fixed", "new");
+      String dump = ours.line("FUNCTION DUMP");
+      master.call(
+          "FUNCTION",
+          "RESTORE",
+          dump.substring(dump.indexOf('\n') + 1, dump.length() - 2),
+          "FLUSH");
+
+      for (String question :
+          List.of(
+              "FCALL FIXED 0", "FCALL_RO fixed 0", "FUNCTION LIST WITHCODE", "FUNCTION STATS")) {
+        assertThat(ours.line(question)).isEqualTo(master.line(question));
+      }
+      for (String body :
+          List.of(
+              "",
+              "return math.pi",
+              "redis.call('ping')",
+              "while true do end",
+              "redis.register_function('fixed', function() end)")) {
+        String[] order = {"FUNCTION", "LOAD", "#!lua name=other\n" + body};
+        assertThat(ours.call(order)).startsWith("-ERR").isEqualTo(master.call(order));
+      }
     }
   }
 }

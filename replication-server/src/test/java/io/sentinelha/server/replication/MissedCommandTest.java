@@ -60,7 +60,7 @@ final class MissedCommandTest {
         "LPUSH k 1",
         "SET k v IFXX 1",
         "SELECT 99",
-        "EVAL redis.call('incr','n') 0",
+        "EVALSHA 0123 0",
         "FUNCTION LOAD nonsense",
         "INCR",
       })

@@ -147,14 +147,7 @@ public final class Acl implements Access {
 
   @Override
   public @Nullable CommandError check(Client client, Command command, Args args, boolean inExec) {
-    if (everybodyMayAll || LinkRole.repeats(client)) {
-      return null;
-    }
-    AclUser user = users.get(client.user());
-    Denial denial =
-        user == null
-            ? new Denial(Denial.Kind.COMMAND, command.fullName(), 0)
-            : user.check(command, args);
+    Denial denial = denial(client, command, args);
     if (denial == null) {
       return null;
     }
@@ -162,10 +155,36 @@ public final class Acl implements Access {
     return CommandError.of("NOPERM " + (inExec ? denial.sentenceInExec() : denial.sentence()));
   }
 
+  @Override
+  public @Nullable CommandError checkForScript(
+      Client client, Command command, Args args, boolean isAttempt) {
+    Denial denial = denial(client, command, args);
+    if (denial == null) {
+      return null;
+    }
+    if (isAttempt) {
+      log(client, denial.kind(), denial.what(), client.user(), "lua");
+    }
+    return CommandError.of("ERR " + denial.sentenceInScript());
+  }
+
+  private @Nullable Denial denial(Client client, Command command, Args args) {
+    if (everybodyMayAll || LinkRole.repeats(client)) {
+      return null;
+    }
+    AclUser user = users.get(client.user());
+    return user == null
+        ? new Denial(Denial.Kind.COMMAND, command.fullName(), 0)
+        : user.check(command, args);
+  }
+
   private void log(Client client, Denial.Kind kind, String object, String user) {
     boolean multi = client.isInTransaction() || server.isInTransaction();
-    AclLog.Entry entry =
-        new AclLog.Entry(kind, multi ? "multi" : "toplevel", object, user, describe.apply(client));
+    log(client, kind, object, user, multi ? "multi" : "toplevel");
+  }
+
+  private void log(Client client, Denial.Kind kind, String object, String user, String context) {
+    AclLog.Entry entry = new AclLog.Entry(kind, context, object, user, describe.apply(client));
     log.add(entry, server.now(), settings.logLength());
   }
 

@@ -50,6 +50,16 @@ record Denial(Kind kind, String what, int position) {
         };
   }
 
+  String sentenceInScript() {
+    return "The user executing the script can't "
+        + switch (kind) {
+          case COMMAND -> "run this command or subcommand";
+          case KEY -> "access at least one of the keys mentioned in the command arguments";
+          case CHANNEL -> "publish to the channel mentioned in the command";
+          case AUTH -> "come in";
+        };
+  }
+
   /** Weightier than another, or about a later argument. */
   boolean isMoreThan(Denial other) {
     int order = kind.compareTo(other.kind);

@@ -53,6 +53,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   private boolean congested;
   private boolean inputEnded;
 
+  /** Its requests are being run by a task of the loop, not while sockets are handled. */
+  private boolean isInTask;
+
   /** It has let others have their turn and goes on by itself. */
   private boolean yielded;
 
@@ -95,6 +98,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (isInTask && server.interlude().isOn()) {
+      server.interlude().postpone(channel, () -> channelRead(ctx, message));
+      return;
+    }
     ByteBuf in = (ByteBuf) message;
     try {
       if (client != null) {
@@ -215,7 +222,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
       return;
     }
     boolean waits = from.isBlocked() || from.isPaused();
-    boolean hasMore = leftover.length() > 0 && (from.isHeldUp() || congested || yielded);
+    boolean hasMore =
+        leftover.length() > 0 && (from.isHeldUp() || congested || yielded || resuming || isInTask);
     // Requests behind one that waits do not keep it here: that wait may never end.
     boolean stays = waits ? server.server().answersHalfClosed() : hasMore;
     if (!stays) {
@@ -225,6 +233,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
 
   @Override
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+    if (server.interlude().isOn()) {
+      server.interlude().postpone(channel, () -> channelWritabilityChanged(ctx));
+      return;
+    }
     if (channel.isWritable() && client != null && client.feed() != null) {
       client.feed().room();
     }
@@ -281,11 +293,30 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     Client from = client;
     if (from != null && leftover.length() > 0) {
       server.server().updateTime();
-      runLeftover(from);
+      isInTask = true;
+      try {
+        runLeftover(from);
+      } finally {
+        isInTask = false;
+      }
+      server.interlude().catchUp();
     }
     if (inputEnded) {
       endIfDone();
     }
+  }
+
+  @Override
+  public boolean postponesLongCommand() {
+    if (!isInTask) {
+      resume();
+    }
+    return !isInTask;
+  }
+
+  @Override
+  public boolean serveOthers() {
+    return server.serveOthersThan(this);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sentinelha.resp.net;
 
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -17,10 +18,16 @@ import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.nio.channels.spi.SelectorProvider;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 
 /** The threads that connections live on, with the best means of the machine to watch sockets. */
 public final class EventLoops {
+
+  /** Only what is used of it takes memory. */
+  private static final long SCRIPT_STACK_BYTES = 64L << 20;
 
   private EventLoops() {}
 
@@ -31,9 +38,28 @@ public final class EventLoops {
    * @param name threads are called {@code name-1-1}, {@code name-1-2} and so on
    */
   public static IoEventLoopGroup create(int threads, String name) {
-    IoHandlerFactory io =
-        Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-    return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name), io);
+    return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name), io());
+  }
+
+  /** One loop with a deep stack, that can hear clients in the middle of a long command. */
+  public static IoEventLoopGroup forScripts(String name) {
+    ThreadFactory threads =
+        new DefaultThreadFactory(name) {
+          @Override
+          protected Thread newThread(Runnable work, String numbered) {
+            return new FastThreadLocalThread(threadGroup, work, numbered, SCRIPT_STACK_BYTES);
+          }
+        };
+    return new MultiThreadIoEventLoopGroup(1, threads, io()) {
+      @Override
+      protected IoEventLoop newChild(Executor executor, IoHandlerFactory io, Object... args) {
+        return new PollingLoop(this, executor, io);
+      }
+    };
+  }
+
+  private static IoHandlerFactory io() {
+    return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
   /** Whether the group watches its sockets with Linux' epoll. */

@@ -54,6 +54,8 @@ public final class NetServer {
   private final LookAhead lookAhead;
   private byte[] inbox = new byte[INBOX];
   private boolean turnEnds;
+  private final Interlude interlude = new Interlude();
+  private volatile boolean isClosing;
 
   /**
    * A server on a loop.
@@ -255,6 +257,28 @@ public final class NetServer {
     }
   }
 
+  public Interlude interlude() {
+    return interlude;
+  }
+
+  /**
+   * A turn without tasks and timers. The busy one's replies stay, since they may rest on its
+   * command.
+   */
+  boolean serveOthersThan(Connection busy) {
+    interlude.poll(loop);
+    server.endTurn();
+    for (int waiting = awake.size(); waiting > 0; waiting--) {
+      Connection next = awake.remove();
+      if (next == busy) {
+        awake.add(next);
+      } else {
+        next.flush();
+      }
+    }
+    return !isClosing;
+  }
+
   private void cron() {
     try {
       server.cron();
@@ -283,6 +307,7 @@ public final class NetServer {
 
   /** Accepts nothing more and closes all connections, after what is pending has left. */
   public void close() {
+    isClosing = true;
     listeners.forEach(channel -> channel.close().awaitUninterruptibly());
     tlsListeners.forEach(channel -> channel.close().awaitUninterruptibly());
     unixListeners.forEach(listener -> listener.close(1000));

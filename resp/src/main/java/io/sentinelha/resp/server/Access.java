@@ -61,4 +61,14 @@ public interface Access {
    * @return null if so; else the refusal
    */
   @Nullable CommandError check(Client client, Command command, Args args, boolean inExec);
+
+  /**
+   * The same for a command that the client's script calls.
+   *
+   * @param isAttempt false if the script only asks, so that nothing is logged
+   */
+  default @Nullable CommandError checkForScript(
+      Client client, Command command, Args args, boolean isAttempt) {
+    return check(client, command, args, false);
+  }
 }

@@ -34,6 +34,14 @@ public final class Clients {
     return client;
   }
 
+  /** One that runs commands for a user, and is no connection. */
+  public Client unlisted(Transport transport, String user) {
+    Client client = new Client(0, transport, server.now(), buffers);
+    client.session(server.newSession());
+    client.authenticate(true, user);
+    return client;
+  }
+
   /** What their requests and replies are put into. */
   public Buffers buffers() {
     return buffers;

@@ -1,5 +1,7 @@
 package io.sentinelha.resp.server;
 
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.server.loop.Clock;
@@ -35,6 +37,8 @@ public abstract class CommandServer {
   private int port;
   private long now;
   private long nowNanos;
+  private long heldAtNanos;
+  private boolean isTimeHeld;
 
   /**
    * A server without commands.
@@ -239,8 +243,28 @@ public abstract class CommandServer {
 
   /** Looks at the clock. */
   public final void updateTime() {
-    now = clock.millis();
+    if (!isTimeHeld) {
+      now = clock.millis();
+    }
     nowNanos = clock.nanos();
+  }
+
+  /**
+   * Stops the time of day for a command that runs others, whose durations then count as its own.
+   */
+  public final void holdTime(boolean on) {
+    isTimeHeld = on;
+    if (on) {
+      heldAtNanos = nowNanos;
+    } else {
+      nowNanos = heldAtNanos;
+    }
+  }
+
+  /** What the checks of one place say to a command; null if it may pass. */
+  public final @Nullable CommandError refusal(
+      Guard.Place place, Client client, Command command, Args args) {
+    return guards().check(place, client, command, args);
   }
 
   /** Looks at the clock after a command; returns how long that took. */
@@ -248,7 +272,7 @@ public abstract class CommandServer {
     long nanos = clock.nanos();
     long took = nanos - nowNanos;
     nowNanos = nanos;
-    if (took > 200_000) {
+    if (took > 200_000 && !isTimeHeld) {
       now = clock.millis();
     }
     return took;

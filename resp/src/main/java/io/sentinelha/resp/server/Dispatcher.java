@@ -76,7 +76,7 @@ public class Dispatcher {
   /**
    * Runs or queues one request.
    *
-   * @return false if it must wait, because of a pause: it was not looked at then
+   * @return false if it must wait, as during a pause: nothing was done then
    */
   public final boolean execute(Client client, Args args) {
     boolean looked = process(client, args);
@@ -119,8 +119,16 @@ public class Dispatcher {
       client.paused = true;
       return false;
     }
+    if (mayTakeLong(client, command) && client.transport().postponesLongCommand()) {
+      return false;
+    }
     accept(client, command, args);
     return true;
+  }
+
+  /** Whether other clients may have to be heard while this request runs. */
+  protected boolean mayTakeLong(Client client, Command command) {
+    return false;
   }
 
   /** A browser that was sent here by a page of others must not run what the page wants. */
@@ -149,6 +157,7 @@ public class Dispatcher {
   protected void run(Call running, Client client, Command command, Args args) {
     Reply reply = client.reply();
     long errors = reply.errors();
+    long counted = server.stats().errors;
     running.begin(client, command, args);
     client.runs(command);
     for (CommandObserver observer : observers) {
@@ -168,7 +177,7 @@ public class Dispatcher {
     hasRun(running, args);
     long nanos = server.elapsed();
     boolean failed = reply.errors() != errors;
-    if (failed) {
+    if (failed && server.stats().errors == counted) { // Else a command inside has counted it.
       server.stats().error(reply.lastError());
     }
     command.stats().ran(nanos, failed, tracksLatency);

@@ -22,6 +22,7 @@ public interface Guard {
     SUBSCRIBED(true),
     STALE(false),
     LOADING(false),
+    BUSY(false),
     FEED(true);
 
     private final boolean aboutClient;

@@ -90,6 +90,20 @@ final class Guards {
     return null;
   }
 
+  /** The same, by the checks of one place. */
+  @Nullable CommandError check(Guard.Place place, Client client, Command command, Args args) {
+    for (Placed each : placed) {
+      CommandError refusal =
+          each.place() == place && each.toggle().isOn()
+              ? each.guard().check(client, command, args)
+              : null;
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    return null;
+  }
+
   private @Nullable CommandError authenticated(Client client, Command command, Args args) {
     return client.isAuthenticated() || command.has(CommandFlag.NO_AUTH) || server.access().isOpen()
         ? null

@@ -1,7 +1,7 @@
 package io.sentinelha.resp.server.loop;
 
 /** Of clients that are no connections: whoever replays a file. What they are sent goes nowhere. */
-public final class NoTransport implements Transport {
+public class NoTransport implements Transport {
 
   public NoTransport() {}
 

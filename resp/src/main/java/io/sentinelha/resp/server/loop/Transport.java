@@ -45,4 +45,19 @@ public interface Transport {
 
   /** Sends what is pending now, and not only at the end of the turn. */
   default void flush() {}
+
+  /**
+   * Returns true if a command that may take long cannot run now; it is offered again in this turn.
+   */
+  default boolean postponesLongCommand() {
+    return false;
+  }
+
+  /**
+   * Hears other clients in the middle of this one's long command; returns false when the server
+   * ends.
+   */
+  default boolean serveOthers() {
+    return true;
+  }
 }

@@ -1,4 +1,4 @@
-package io.sentinelha.server.command;
+package io.sentinelha.server.script;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -11,12 +11,11 @@ import io.sentinelha.server.engine.Libraries;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.rdb.DumpPayload;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Functions. None can be called here, so clients cannot bring any. Those of a master are kept up to
- * date all the same: whoever gets our data one day may be able to call them.
- */
+/** FCALL and FUNCTION. What a master or a file brings is taken unchecked: it was checked then. */
 final class FunctionCommands {
 
   private static final CommandError NO_LIBRARY = CommandError.of("ERR Library not found");
@@ -27,38 +26,52 @@ final class FunctionCommands {
       CommandError.of(
           "ERR Wrong restore policy given, value should be either FLUSH, APPEND or REPLACE.");
 
-  FunctionCommands() {}
+  private final Runner runner;
+  private final Functions functions;
 
-  void register(Registry registry) {
-    registry
-        .on("function|load", FunctionCommands::load)
-        .on("function|restore", FunctionCommands::restore)
-        .on("function|delete", FunctionCommands::delete)
-        .on("function|flush", FunctionCommands::flush)
-        .on("function|dump", call -> refuse(ScriptCommands.NO_SCRIPTS))
-        .on("function|list", call -> call.reply().array(0))
-        .on("function|kill", call -> refuse(ScriptCommands.NOT_BUSY))
-        .on("function|stats", FunctionCommands::stats)
-        .on("function|help", call -> Help.write(call, "FUNCTION"));
+  FunctionCommands(Libraries sources, Runner runner) {
+    this.runner = runner;
+    this.functions = new Functions(sources, runner);
   }
 
-  private static void refuse(CommandError why) {
-    throw why;
+  void register(Registry registry) {
+    FunctionReports reports = new FunctionReports(functions, runner);
+    registry
+        .on("fcall", this::run)
+        .on("fcall_ro", this::run)
+        .on("function|load", this::load)
+        .on("function|restore", this::restore)
+        .on("function|delete", FunctionCommands::delete)
+        .on("function|flush", FunctionCommands::flush)
+        .on(
+            "function|dump",
+            call -> call.reply().bulk(DumpPayload.ofLibraries(libraries(call).sources())))
+        .on("function|list", reports::list)
+        .on("function|kill", runner::kill)
+        .on("function|stats", reports::stats)
+        .on("function|help", call -> Help.write(call, "FUNCTION"))
+        .info("Memory", line -> line.accept("number_of_functions", functions.members().size()));
+  }
+
+  private void run(Call call) {
+    Library.Member member =
+        functions.members().get(Sources.text(call.args(), 1).toLowerCase(Locale.ROOT));
+    if (member == null) {
+      throw CommandError.of("ERR Function not found");
+    }
+    long keys =
+        call.args()
+            .integer(2)
+            .orElseThrow(() -> CommandError.of("ERR Bad number of keys provided"));
+    runner.run(member.library().lua, member.script(), call, Runner.parameters(call.args(), keys));
   }
 
   private static Libraries libraries(Call call) {
     return call.engine().databases().libraries();
   }
 
-  private static void requireServer(Call call) {
-    if (!LinkRole.repeats(call.client())) {
-      throw ScriptCommands.NO_SCRIPTS;
-    }
-  }
-
   /** FUNCTION LOAD [REPLACE] source. */
-  private static void load(Call call) {
-    requireServer(call);
+  private void load(Call call) {
     Args args = call.args();
     int last = args.count() - 1;
     for (int i = 2; i < last; i++) {
@@ -67,12 +80,16 @@ final class FunctionCommands {
       }
     }
     byte[] source = args.bytes(last);
-    String name = Libraries.name(source);
+    boolean isNew = !LinkRole.repeats(call.client());
+    String name = isNew ? Library.nameOf(Sources.text(args, last)) : Libraries.name(source);
     if (name == null) {
       throw NO_NAME;
     }
     if (last == 2 && libraries(call).has(name)) {
       throw exists(name);
+    }
+    if (isNew) {
+      functions.check(List.of(source), false);
     }
     libraries(call).put(source);
     call.changed();
@@ -84,20 +101,23 @@ final class FunctionCommands {
   }
 
   /** FUNCTION RESTORE payload [FLUSH | APPEND | REPLACE]. */
-  private static void restore(Call call) {
-    requireServer(call);
+  private void restore(Call call) {
     Args args = call.args();
     boolean more = args.count() > 3;
     boolean flush = more && args.is(3, "FLUSH");
     boolean replace = more && args.is(3, "REPLACE");
-    if (args.count() > 4 || (more && !flush && !replace && !args.is(3, "APPEND"))) {
+    requireAtMost(call, 4);
+    if (more && !flush && !replace && !args.is(3, "APPEND")) {
       throw NO_POLICY;
     }
     Libraries restored = restored(args);
     Libraries ours = libraries(call);
     String twice = flush || replace ? null : inBoth(restored, ours);
     if (twice != null) {
-      throw exists(twice);
+      throw CommandError.latin("ERR Library " + twice + " already exists");
+    }
+    if (!LinkRole.repeats(call.client())) {
+      functions.check(restored.sources(), flush);
     }
     if (flush) {
       ours.clear();
@@ -135,6 +155,7 @@ final class FunctionCommands {
 
   /** FUNCTION FLUSH [ASYNC | SYNC]. */
   private static void flush(Call call) {
+    requireAtMost(call, 3);
     ScriptCommands.checkFlush(call, "FUNCTION");
     if (libraries(call).size() > 0) {
       libraries(call).clear();
@@ -143,7 +164,12 @@ final class FunctionCommands {
     call.reply().ok();
   }
 
-  private static void stats(Call call) {
-    call.reply().map(2).bulk("running_script").nil().bulk("engines").map(0);
+  private static void requireAtMost(Call call, int words) {
+    if (call.args().count() > words) {
+      throw CommandError.latin(
+          "ERR unknown subcommand or wrong number of arguments for '"
+              + call.args().printed(1)
+              + "'. Try FUNCTION HELP.");
+    }
   }
 }

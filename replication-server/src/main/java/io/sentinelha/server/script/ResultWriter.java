@@ -1,0 +1,97 @@
+package io.sentinelha.server.script;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.Reply;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
+
+/** Makes a reply of what a script returns. */
+final class ResultWriter {
+
+  private static final int DEEPEST = 8_000;
+
+  /** Tables can share their parts, so a small value can stand for an endless reply. */
+  private static final long MOST_VALUES = 100_000_000;
+
+  private final Reply reply;
+  private final boolean knowsBooleans;
+  private long values;
+
+  /** Booleans are sent as such once the script has called {@code redis.setresp(3)}. */
+  ResultWriter(Reply reply, boolean knowsBooleans) {
+    this.reply = reply;
+    this.knowsBooleans = knowsBooleans;
+  }
+
+  void write(Object value, int depth) {
+    values = depth == DEEPEST ? MOST_VALUES : values + 1;
+    if (value instanceof String text) {
+      reply.bulk(text.getBytes(ISO_8859_1));
+    } else if (value instanceof Double number) {
+      reply.integer(Values.truncate(number));
+    } else if (value instanceof LuaTable table) {
+      table(table, depth + 1);
+    } else if (value instanceof Boolean flag && knowsBooleans) {
+      reply.bool(flag);
+    } else if (value.equals(true)) {
+      reply.integer(1);
+    } else {
+      reply.nil();
+    }
+  }
+
+  private void table(LuaTable table, int depth) {
+    if (values >= MOST_VALUES) {
+      reply.error("ERR reached lua stack limit");
+    } else if (table.get("err") instanceof String error) {
+      reply.error(error.getBytes(ISO_8859_1));
+    } else if (table.get("ok") instanceof String status) {
+      reply.simple(oneLine(status));
+    } else if (table.get("double") instanceof Double number) {
+      reply.dbl(number);
+    } else if (table.get("big_number") instanceof String digits) {
+      typed("(", oneLine(digits));
+    } else if (table.get("verbatim_string") instanceof LuaTable parts
+        && parts.get("format") instanceof String format
+        && parts.get("string") instanceof String text) {
+      typed("=" + (text.length() + 4) + "\r\n" + String.format("%-3.3s:", format), text);
+    } else {
+      collection(table, depth);
+    }
+  }
+
+  private void collection(LuaTable table, int depth) {
+    if (table.get("map") instanceof LuaTable map) {
+      reply.map(map.keys().size());
+      for (Object key : map.keys()) {
+        write(key, depth);
+        write(map.get(key), depth);
+      }
+    } else if (table.get("set") instanceof LuaTable set) {
+      reply.set(set.keys().size());
+      set.keys().forEach(member -> write(member, depth));
+    } else {
+      int length = 0;
+      while (table.at(length + 1) != Values.NIL) {
+        length++;
+      }
+      reply.array(length);
+      for (int i = 1; i <= length; i++) {
+        write(table.at(i), depth);
+      }
+    }
+  }
+
+  private void typed(String resp3Header, String text) {
+    if (reply.isResp3()) {
+      reply.raw((resp3Header + text + "\r\n").getBytes(ISO_8859_1));
+    } else {
+      reply.bulk(text.getBytes(ISO_8859_1));
+    }
+  }
+
+  private static String oneLine(String text) {
+    return text.replace('\r', ' ').replace('\n', ' ');
+  }
+}

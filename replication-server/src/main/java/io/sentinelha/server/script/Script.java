@@ -1,0 +1,37 @@
+package io.sentinelha.server.script;
+
+import io.sentinelha.server.lua.LuaFunction;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A script or a function that can be run.
+ *
+ * @param name a script's SHA-1, or the name of a function
+ * @param hasDeclared whether it says by its flags what it does; else each command is judged as it
+ *     comes
+ */
+record Script(String name, LuaFunction body, Set<Flag> flags, boolean hasDeclared) {
+
+  enum Flag {
+    NO_WRITES,
+    ALLOW_OOM,
+    ALLOW_STALE,
+    NO_CLUSTER,
+    ALLOW_CROSS_SLOT_KEYS;
+
+    String word() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    static Optional<Flag> of(String word) {
+      return Stream.of(values()).filter(flag -> flag.word().equalsIgnoreCase(word)).findFirst();
+    }
+  }
+
+  boolean has(Flag flag) {
+    return flags.contains(flag);
+  }
+}

@@ -1,0 +1,163 @@
+package io.sentinelha.server.script;
+
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.Help;
+import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.lua.Lua;
+import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.LuaFunction;
+import io.sentinelha.server.lua.Values;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** EVAL, EVALSHA and SCRIPT, with the scripts that are known by their SHA-1. */
+public final class ScriptCommands {
+
+  static final String CHUNK = "user_script";
+
+  private static final String FLAGS = "flags=";
+
+  private final Runner runner;
+  private final Map<String, Script> known = new HashMap<>();
+  private long sourceBytes;
+
+  /** Made for the first script: most servers never see one. */
+  private @Nullable Lua world;
+
+  private ScriptCommands(Runner runner) {
+    this.runner = runner;
+  }
+
+  /** Scripts and functions. */
+  public static void register(Registry registry) {
+    Runner runner = new Runner(registry);
+    ScriptCommands scripts = new ScriptCommands(runner);
+    registry
+        .table(ScriptCommands.class, "scripting.txt")
+        .on("eval", call -> scripts.run(call, scripts::load))
+        .on("eval_ro", call -> scripts.run(call, scripts::load))
+        .on("evalsha", call -> scripts.run(call, scripts::find))
+        .on("evalsha_ro", call -> scripts.run(call, scripts::find))
+        .on(
+            "script|load",
+            call -> call.reply().bulk(scripts.load(Sources.text(call.args(), 2)).name()))
+        .on("script|debug", ScriptCommands::debug)
+        .on("script|exists", scripts::exists)
+        .on("script|flush", scripts::flush)
+        .on("script|kill", runner::kill)
+        .on("script|help", call -> Help.write(call, "SCRIPT"))
+        .info(
+            "Memory",
+            line -> {
+              line.accept("number_of_cached_scripts", scripts.known.size());
+              line.accept("used_memory_scripts_eval", scripts.sourceBytes);
+            });
+    new FunctionCommands(registry.engine().databases().libraries(), runner).register(registry);
+  }
+
+  private Lua world() {
+    if (world == null) {
+      world = RedisApi.world(runner, runner::watch);
+    }
+    return world;
+  }
+
+  private void run(Call call, Function<String, Script> source) {
+    Object[] parameters = Runner.parameters(call.args(), call.args().number(2));
+    Script script = source.apply(Sources.text(call.args(), 1));
+    world().globals().force("KEYS", parameters[0]);
+    world().globals().force("ARGV", parameters[1]);
+    runner.run(world(), script, call, Values.several());
+  }
+
+  private Script find(String sha) {
+    Script script = known.get(sha.toLowerCase(Locale.ROOT));
+    if (script == null) {
+      throw CommandError.of("NOSCRIPT No matching script. Please use EVAL.");
+    }
+    return script;
+  }
+
+  private Script load(String source) {
+    return known.computeIfAbsent(Sources.sha1(source), sha -> compile(sha, source));
+  }
+
+  private Script compile(String sha, String source) {
+    boolean hasShebang = source.startsWith("#!");
+    Set<Script.Flag> flags =
+        hasShebang ? flags(Sources.shebang(source, "ERR Invalid script shebang")) : Set.of();
+    try {
+      LuaFunction body = world().compile(Sources.withoutShebang(source), CHUNK);
+      sourceBytes += source.length();
+      return new Script(sha, body, flags, hasShebang);
+    } catch (LuaError e) {
+      throw CommandError.latin("ERR Error compiling script (new function): " + e.getMessage());
+    }
+  }
+
+  private static Set<Script.Flag> flags(List<String> shebang) {
+    if (!shebang.get(0).equals("#!lua")) {
+      throw CommandError.latin("ERR Unexpected engine in script shebang: " + shebang.get(0));
+    }
+    Set<Script.Flag> flags = EnumSet.noneOf(Script.Flag.class);
+    for (String option : shebang.subList(1, shebang.size())) {
+      if (!option.startsWith(FLAGS)) {
+        throw CommandError.latin("ERR Unknown lua shebang option: " + option);
+      }
+      Stream.of(option.substring(FLAGS.length()).split(","))
+          .filter(word -> !word.isEmpty())
+          .map(ScriptCommands::flag)
+          .forEach(flags::add);
+    }
+    return flags;
+  }
+
+  private static Script.Flag flag(String word) {
+    return Script.Flag.of(word)
+        .orElseThrow(() -> CommandError.latin("ERR Unexpected flag in script shebang: " + word));
+  }
+
+  private static void debug(Call call) {
+    if (!call.args().is(2, "NO")) {
+      throw CommandError.of("ERR This server has no Lua debugger: use redis.log");
+    }
+    call.reply().ok();
+  }
+
+  private void exists(Call call) {
+    call.reply().array(call.args().count() - 2);
+    for (int i = 2; i < call.args().count(); i++) {
+      call.reply()
+          .integer(
+              known.containsKey(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)) ? 1 : 0);
+    }
+  }
+
+  private void flush(Call call) {
+    checkFlush(call, "SCRIPT");
+    known.clear();
+    sourceBytes = 0;
+    world = null;
+    call.reply().ok();
+  }
+
+  /** Refuses what is neither SYNC nor ASYNC behind the FLUSH of a container. */
+  static void checkFlush(Call call, String container) {
+    boolean known =
+        call.args().count() == 2
+            || (call.args().count() == 3
+                && (call.args().is(2, "SYNC") || call.args().is(2, "ASYNC")));
+    if (!known) {
+      String verb = container.equals("SCRIPT") ? " FLUSH only support" : " FLUSH only supports";
+      throw CommandError.of("ERR " + container + verb + " SYNC|ASYNC option");
+    }
+  }
+}

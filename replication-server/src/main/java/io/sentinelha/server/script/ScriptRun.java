@@ -1,0 +1,152 @@
+package io.sentinelha.server.script;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.CommandFlag;
+import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.engine.DataSession;
+import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.script.Script.Flag;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a script: what it may do, and the commands that it calls. */
+final class ScriptRun {
+
+  private static final Args ANY_WRITE = Args.of("set", "key", "value");
+  private static final List<Guard.Place> WRITE_GUARDS =
+      List.of(Guard.Place.READ_ONLY, Guard.Place.DISK, Guard.Place.REPLICAS);
+
+  final Script script;
+  final Call call;
+
+  /** Runs the script's commands, so that its SELECT and its protocol are not the caller's. */
+  final Client client;
+
+  private final Engine engine;
+  private final CommandReplies replies = new CommandReplies();
+  private final long beganNanos;
+  private boolean hasWritten;
+
+  ScriptRun(Script script, Call call) {
+    this.script = script;
+    this.call = call;
+    this.engine = call.engine();
+    this.beganNanos = engine.clock().nanos();
+    this.client = engine.clients().unlisted(replies, call.client().user());
+    DataSession.of(client).select(call.db());
+  }
+
+  boolean isFunction() {
+    return call.command().name().startsWith("fcall");
+  }
+
+  boolean hasWritten() {
+    return hasWritten;
+  }
+
+  long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(engine.clock().nanos() - beganNanos);
+  }
+
+  /** Refuses a script as a whole that could not do what its flags announce. */
+  void admit() {
+    Command write = find(ANY_WRITE);
+    if (!script.has(Flag.ALLOW_STALE)) {
+      require(Guard.Place.STALE, write, ANY_WRITE);
+    }
+    if (script.hasDeclared() && !script.has(Flag.NO_WRITES)) {
+      requireRoom();
+      WRITE_GUARDS.forEach(place -> require(place, write, ANY_WRITE));
+      if (call.command().has(CommandFlag.READONLY)) {
+        throw CommandError.of("ERR Can not execute a script with write flag using *_ro command.");
+      }
+    }
+  }
+
+  /** Returns the reply as a Lua value; a refusal is a table with {@code err}, like any error. */
+  Object execute(Args args) {
+    Command command = null;
+    try {
+      command = find(args);
+      check(command, args);
+    } catch (CommandError refusal) {
+      if (command != null) {
+        command.stats().reject();
+      }
+      engine.stats().error(refusal.bytes());
+      return LuaTable.of("err", new String(refusal.bytes(), ISO_8859_1));
+    }
+    hasWritten |= command.has(CommandFlag.WRITE);
+    engine.executor().runForScript(client, command, args);
+    client.reply().drain();
+    return replies.take();
+  }
+
+  Command find(Args args) {
+    Command command = engine.commands().find(args);
+    if (command != null && command.isContainer() && args.count() > 1) {
+      command = command.subcommand(args);
+    }
+    if (command == null) {
+      throw CommandError.of("ERR Unknown Redis command called from script");
+    }
+    return command;
+  }
+
+  private void check(Command command, Args args) {
+    if (!command.takes(args.count())) {
+      throw CommandError.of("ERR Wrong number of args calling Redis command from script");
+    }
+    if (command.has(CommandFlag.NOSCRIPT)) {
+      throw CommandError.of("ERR This Redis command is not allowed from script");
+    }
+    if (refusal(Guard.Place.STALE, command, args) != null) {
+      throw CommandError.of("ERR Can not execute the command on a stale replica");
+    }
+    CommandError denial = engine.access().checkForScript(call.client(), command, args, true);
+    if (denial != null) {
+      throw denial;
+    }
+    checkWrite(command, args);
+  }
+
+  /** Once a script has written, it is not stopped half-way for want of memory or replicas. */
+  private void checkWrite(Command command, Args args) {
+    boolean isReadOnly = script.has(Flag.NO_WRITES) || call.command().has(CommandFlag.READONLY);
+    if (isReadOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {
+      throw CommandError.of("ERR Write commands are not allowed from read-only scripts.");
+    }
+    if (!hasWritten && command.has(CommandFlag.WRITE)) {
+      WRITE_GUARDS.forEach(place -> require(place, command, args));
+    }
+    if (!hasWritten && command.has(CommandFlag.DENYOOM)) {
+      requireRoom();
+    }
+  }
+
+  private void requireRoom() {
+    if (!script.has(Flag.ALLOW_OOM) && !LinkRole.repeats(call.client())) {
+      engine.memory().eviction().requireRoom();
+    }
+  }
+
+  private void require(Guard.Place place, Command command, Args args) {
+    CommandError refusal = refusal(place, command, args);
+    if (refusal != null) {
+      throw refusal;
+    }
+  }
+
+  private @Nullable CommandError refusal(Guard.Place place, Command command, Args args) {
+    return LinkRole.repeats(call.client()) ? null : engine.refusal(place, client, command, args);
+  }
+}

@@ -1,0 +1,120 @@
+package io.sentinelha.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.server.RawClient;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scripts together with replicas, files, limits and other clients. */
+final class ScriptsAtWorkTest {
+
+  private static final String WRITE = "return redis.call('incr', 'n')";
+  private static final String ENDLESS = "while true do pcall(function() while true do end end) end";
+
+  @TempDir private Path folder;
+
+  private static void awaitBusy(Node server) {
+    Node.until(() -> server.line("PING").startsWith("-BUSY"));
+  }
+
+  @Test
+  void effectsReachRedisAndTheAppendOnlyFileAlsoWhenTheScriptFails() throws Exception {
+    String digest;
+    try (Node ours = Node.ours(folder.resolve("ours"), "--appendonly", "yes");
+        Node real = Node.real(folder.resolve("real"))) {
+      real.follow(ours).linked();
+      ours.call(
+          "EVAL",
+          "redis.call('sadd', 's', 1, 2, 3) redis.call('spop', 's') redis.call('select', 3)"
+              + " redis.call('set', 't', redis.call('time')[2]) error('late')",
+          "0");
+      real.caughtUpWith(ours);
+      digest = real.digest();
+
+      assertThat(ours.line("SCARD s")).isEqualTo(":2\r\n");
+      assertThat(ours.digest()).isEqualTo(digest);
+    }
+    try (Node again = Node.ours(folder.resolve("ours"), "--appendonly", "yes")) {
+      Node.until(() -> again.info("loading").equals("0"));
+      assertThat(again.digest()).isEqualTo(digest);
+    }
+  }
+
+  @Test
+  void aSlowScriptInATransactionIsKilledAndTheMastersWritesWaitForThat() throws Exception {
+    try (Node master = Node.real(folder.resolve("real"));
+        Node ours = Node.ours(folder.resolve("ours"), "--lua-time-limit", "1");
+        RawClient caller = new RawClient(ours.port())) {
+      ours.follow(master).caughtUpWith(master);
+      caller.call("MULTI");
+      caller.call("EVAL", ENDLESS, "0");
+      caller.call("GET", "late");
+      caller.send("EXEC");
+      awaitBusy(ours);
+      master.line("SET late 1");
+      master.line("PING");
+      caller.send("ECHO", "behind");
+
+      try (RawClient newcomer = new RawClient(ours.port())) {
+        assertThat(newcomer.call("SCRIPT", "KILL")).isEqualTo("+OK\r\n");
+      }
+
+      assertThat(caller.receive()).startsWith("*2\r\n-ERR Script killed").endsWith("$-1\r\n");
+      assertThat(caller.receive()).contains("behind");
+      Node.until(() -> ours.line("EXISTS late").equals(":1\r\n"));
+    }
+  }
+
+  @Test
+  void halfAScriptIsNeitherKilledNorSaved() throws Exception {
+    try (Node ours = Node.ours(folder, "--appendonly", "yes", "--lua-time-limit", "1");
+        RawClient caller = new RawClient(ours.port())) {
+      Node.until(() -> ours.line("SET whole 1").startsWith("+"));
+      caller.send("EVAL", "redis.call('set', 'half', 1) " + ENDLESS, "0");
+      awaitBusy(ours);
+
+      assertThat(ours.line("SCRIPT KILL")).startsWith("-UNKILLABLE");
+      assertThat(ours.line("SHUTDOWN")).startsWith("-BUSY");
+    }
+    try (Node again = Node.ours(folder, "--appendonly", "yes")) {
+      Node.until(() -> again.info("loading").equals("0"));
+      assertThat(again.line("KEYS *")).isEqualTo("*1\r\n$5\r\nwhole\r\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CONFIG SET min-replicas-to-write 1, -NOREPLICAS",
+    "CONFIG SET maxmemory 1, -OOM",
+    "ACL SETUSER default resetkeys, -ERR The user executing",
+    "CONFIG SET sync-replicas 1 sync-replicas-timeout 10, -UNCONFIRMED"
+  })
+  void whatStopsAWriteStopsAScriptsWrite(String order, String refusal) throws Exception {
+    try (Node ours = Node.ours(folder)) {
+      assertThat(ours.call("EVAL", WRITE, "0")).isEqualTo(":1\r\n");
+      assertThat(ours.line(order)).isEqualTo("+OK\r\n");
+
+      assertThat(ours.call("EVAL", WRITE, "0")).startsWith(refusal);
+      assertThat(ours.call("EVAL", "#!lua\n" + WRITE, "0")).startsWith(refusal);
+      assertThat(ours.call("EVAL_RO", "return 5", "0")).isEqualTo(":5\r\n");
+    }
+  }
+
+  @Test
+  void aScriptThatWaitedThroughASwitchoverDoesNotWrite() throws Exception {
+    try (Node next = Node.real(folder.resolve("real"));
+        Node ours = Node.ours(folder.resolve("ours"));
+        RawClient caller = new RawClient(ours.port())) {
+      ours.line("CLIENT PAUSE 600000 WRITE");
+      caller.send("EVAL", WRITE, "0");
+      Node.until(() -> ours.line("CLIENT LIST").matches("(?s).* qbuf=[1-9].*"));
+      ours.follow(next).line("CLIENT UNPAUSE");
+
+      assertThat(caller.receive()).startsWith("-READONLY");
+    }
+  }
+}

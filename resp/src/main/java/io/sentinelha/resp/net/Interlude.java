@@ -1,0 +1,46 @@
+package io.sentinelha.resp.net;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
+
+/**
+ * Hears clients in the middle of a long command, and keeps back what must not happen until its end.
+ */
+public final class Interlude {
+
+  private final ArrayDeque<Runnable> postponed = new ArrayDeque<>();
+  private boolean isOn;
+
+  Interlude() {}
+
+  void poll(EventLoop loop) {
+    if (loop instanceof PollingLoop polling) {
+      isOn = true;
+      try {
+        polling.poll();
+      } finally {
+        isOn = false;
+      }
+    }
+  }
+
+  public boolean isOn() {
+    return isOn;
+  }
+
+  /** Handles an event after the long command, and reads no more of its channel until then. */
+  public void postpone(Channel channel, Runnable event) {
+    if (channel.config().isAutoRead()) {
+      channel.config().setAutoRead(false);
+      postponed.add(() -> channel.config().setAutoRead(true));
+    }
+    postponed.add(event);
+  }
+
+  void catchUp() {
+    for (Runnable next = postponed.poll(); next != null; next = postponed.poll()) {
+      next.run();
+    }
+  }
+}
