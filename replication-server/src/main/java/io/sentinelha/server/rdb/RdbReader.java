@@ -7,15 +7,16 @@ import io.sentinelha.server.store.Entry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a dump from its first byte to its checksum. */
 public final class RdbReader {
 
   /** The newest version that is understood. */
-  public static final int NEWEST = 12;
+  public static final int NEWEST = 14;
 
-  private static final int VALKEY = 80;
+  private static final Set<Integer> VALKEY = Set.of(80, 81);
   private static final int FIRST_WITH_CHECKSUM = 5;
 
   private final RdbInput in;
@@ -85,7 +86,7 @@ public final class RdbReader {
     }
     boolean isValkey = digits.length() == 3;
     int number = digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
-    if (isValkey ? number != VALKEY : number < 1 || number > NEWEST) {
+    if (isValkey ? !VALKEY.contains(number) : number < 1 || number > NEWEST) {
       throw new RdbException("version " + digits + " is not understood", 0);
     }
     return number;

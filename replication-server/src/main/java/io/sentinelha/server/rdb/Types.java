@@ -26,6 +26,8 @@ final class Types {
   static final int STREAM_3 = 21;
   static final int HASH_TIMED = 24;
   static final int HASH_TIMED_LISTPACK = 25;
+  static final int STREAM_4 = 26;
+  static final int STREAM_5 = 27;
 
   static final int SLOT_IMPORT = 0xf3;
   static final int SLOT_INFO = 0xf4;

@@ -51,6 +51,9 @@ public final class ValueReader {
           }
           case Types.ZSET_LISTPACK -> packedZset(in);
           case Types.STREAM, Types.STREAM_2, Types.STREAM_3 -> StreamReader.read(type, in);
+          case Types.STREAM_4, Types.STREAM_5 ->
+              throw in.corrupt(
+                  "a stream of Redis 8.6 or later (type " + type + "), which is not read here");
           case Types.MODULE, Types.MODULE_2 ->
               throw in.corrupt("a value of a module, which is not there");
           default -> throw in.corrupt("unknown type of value or opcode " + type);
