@@ -61,7 +61,7 @@ spec:
           preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm: {{ toJson $term }} }]
           {{- end }}
       volumes:
-        - { name: config, configMap: { name: {{ $name }} } }
+        - { name: config, configMap: { name: {{ $name }}, defaultMode: 0440 } }
         - { name: tmp, emptyDir: {} }
 {{- end }}
 
