@@ -100,7 +100,6 @@ final class DormantSettings {
     flag("aof-disable-auto-gc", false);
     text("maxmemory-clients", "0");
     add(TextSetting.oneOf("sanitize-dump-payload", "no", "no", "yes", "clients"));
-    number("tracking-table-max-keys", 1_000_000, 0, Long.MAX_VALUE);
   }
 
   private void threads() {
@@ -130,7 +129,6 @@ final class DormantSettings {
     flag("crash-memcheck-enabled", true);
     add(TextSetting.oneOf("enable-module-command", "no", "no", "yes", "local"));
     text("ignore-warnings", "");
-    add(TextSetting.words("latency-tracking-info-percentiles", "50 99 99.9", text -> text));
     number("socket-mark-id", 0, 0, 4_294_967_295L);
     only("loadmodule", "", "modules cannot be loaded: leave it out, or use redis-server");
   }

@@ -27,7 +27,8 @@ final class InfoSections {
         .info("Stats", new InfoStats(engine))
         .info("CPU", cpu(engine))
         .info("Commandstats", InfoCommands.counts(engine))
-        .info("Latencystats", InfoCommands.latencies(engine))
+        .info("Latencystats", InfoCommands.latencies(registry))
+        .info("Stats", engine.invalidations()::info)
         .info("Errorstats", errorStats(engine))
         .info("Cluster", line -> line.accept("cluster_enabled", 0))
         .info("Keyspace", keyspace(engine));
@@ -91,7 +92,7 @@ final class InfoSections {
       line.accept("client_recent_max_input_buffer", longestIn);
       line.accept("client_recent_max_output_buffer", longestOut);
       line.accept("blocked_clients", engine.blocking().count());
-      line.accept("tracking_clients", 0);
+      line.accept("tracking_clients", engine.invalidations().clients());
       line.accept("clients_in_timeout_table", 0);
     };
   }

@@ -2,6 +2,7 @@ package io.sentinelha.server.command;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -22,6 +23,7 @@ final class ServerCommands implements CommandFamily {
         .on("info", ServerCommands::info)
         .on("time", ServerCommands::time)
         .on("shutdown", ServerCommands::shutdown);
+    ClientTracking.register(registry.common(), registry.engine().invalidations()::update);
     CommandCommands.register(registry.common());
     new ConfigCommands().register(registry);
     new DebugCommands().register(registry);

@@ -210,7 +210,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
   /** Says that something was changed under a key: watchers, notifications, streams. */
   public void changed(int key, NotificationClass kind, String event) {
     dirty++;
-    if (!db.watchers.isEmpty()) {
+    if (engine.keys().isWatched(db)) {
       engine.keys().changed(db, args().bytes(key));
     }
     notify(key, kind, event);

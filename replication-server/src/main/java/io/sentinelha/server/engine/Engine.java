@@ -40,6 +40,7 @@ public final class Engine extends CommandServer {
   private final Executor executor = new Executor(this);
   private final Observation observed;
   private final Memory memory;
+  private final Invalidations invalidations;
   private final DataHooks hooks = new DataHooks();
   private final Databases databases;
   private AccessClock accessClock = AccessClock.seconds();
@@ -74,6 +75,7 @@ public final class Engine extends CommandServer {
     registry.setting(new RenameSetting(commands()).fixed());
     observed = new Observation(this, registry);
     memory = new Memory(this, registry);
+    invalidations = new Invalidations(this, registry);
     families.forEach(family -> family.register(registry));
     complete();
   }
@@ -196,6 +198,10 @@ public final class Engine extends CommandServer {
     return observed;
   }
 
+  public Invalidations invalidations() {
+    return invalidations;
+  }
+
   public Memory memory() {
     return memory;
   }
@@ -288,6 +294,7 @@ public final class Engine extends CommandServer {
     updateTime();
     long before = clock().nanos();
     keys.expireSome(CRON_EXPIRY_NANOS);
+    invalidations.send();
     blocking.serve();
     long took = clock().nanos() - before;
     stats.expiryNanos += took;

@@ -192,6 +192,7 @@ public final class Executor extends Dispatcher {
       watching.ended(client);
     }
     engine.blocking().serve();
+    engine.invalidations().send();
     current = outer;
   }
 

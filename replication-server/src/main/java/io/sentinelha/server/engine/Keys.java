@@ -113,6 +113,7 @@ public final class Keys {
     db.remove(item);
     engine.stats().expired++;
     engine.propagator().also(db.index(), lazyExpiry ? UNLINK : DEL, key);
+    engine.invalidations().changed(key, null); // No change of the client that happens to find it.
     noteChange(db, key, true);
     ready(db, key);
     engine.notifications().send(NotificationClass.EXPIRED, "expired", key, db);
@@ -164,17 +165,23 @@ public final class Keys {
     if (!db.waiters.isEmpty()) {
       ready(db, Items.key(item));
     }
-    if (!db.watchers.isEmpty()) {
+    if (isWatched(db)) {
       changed(db, Items.key(item));
     }
   }
 
-  /** A key has changed, appeared or gone: for WATCH. */
+  /** Whether anybody wants to hear of changes there. */
+  boolean isWatched(Database db) {
+    return !db.watchers.isEmpty() || engine.invalidations().isActive();
+  }
+
+  /** A key has changed, appeared or gone: for WATCH and CLIENT TRACKING. */
   public void changed(Database db, byte[] key) {
     noteChange(db, key, false);
   }
 
-  private static void noteChange(Database db, byte[] key, boolean isGone) {
+  private void noteChange(Database db, byte[] key, boolean isGone) {
+    engine.invalidations().changed(key, engine.executor().running());
     if (!db.watchers.isEmpty()) {
       Bytes name = Bytes.of(key);
       Set<Client> watchers = db.watchers.get(name);
@@ -234,6 +241,7 @@ public final class Keys {
   public long clear(List<Database> which) {
     long count = 0;
     for (Database db : which) {
+      engine.invalidations().allChanged();
       db.watchers.forEach(
           (key, clients) -> {
             if (db.find(key.toArray()) != null) {
@@ -259,7 +267,8 @@ public final class Keys {
     db.waiters.keySet().forEach(key -> engine.blocking().ready(db, key));
   }
 
-  private static void touchWatched(Database db, Database other) {
+  private void touchWatched(Database db, Database other) {
+    engine.invalidations().allChanged();
     db.watchers.forEach(
         (key, clients) -> {
           byte[] name = key.toArray();

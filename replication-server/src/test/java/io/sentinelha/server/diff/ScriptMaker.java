@@ -15,7 +15,7 @@ final class ScriptMaker {
       List.of(
           "return redis.call(unpack(ARGV))",
           "return {redis.pcall(unpack(ARGV))}",
-          "redis.setresp(3) return cjson.encode({pcall(redis.call, unpack(ARGV))})",
+          "return cjson.encode({pcall(redis.call, unpack(ARGV))})",
           "return cmsgpack.pack(redis.call(unpack(ARGV)))");
   private static final List<String> NUMBERS =
       List.of("1", "2", "(-3)", "0.1", "2.5", "255", "1e-7", "17");

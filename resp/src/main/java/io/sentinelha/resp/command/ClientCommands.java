@@ -26,15 +26,11 @@ final class ClientCommands {
         .offer("client|getname", ClientCommands::getName)
         .offer("client|setname", ClientCommands::setName)
         .offer("client|setinfo", ClientCommands::setInfo)
-        .offer("client|getredir", call -> call.reply().integer(-1))
         .offer("client|reply", ClientCommands::replyMode)
         .offer("client|pause", ClientCommands::pause)
         .offer("client|unpause", ClientCommands::unpause)
         .offer("client|unblock", ClientCommands::unblock)
         .offer("client|no-evict", ClientCommands::noEvict)
-        .offer("client|tracking", ClientCommands::tracking)
-        .offer("client|trackinginfo", ClientCommands::trackingInfo)
-        .offer("client|caching", ClientCommands::caching)
         .offer("client|help", call -> Help.write(call, "CLIENT"))
         .offer("client|kill", ClientKill::kill);
   }
@@ -171,26 +167,6 @@ final class ClientCommands {
     Client target = call.server().clients().find(args.number(2));
     boolean done = target != null && call.server().unblock(target, error ? UNBLOCKED : null);
     call.reply().integer(done ? 1 : 0);
-  }
-
-  private static void tracking(Call call) {
-    if (!call.args().is(2, "OFF")) {
-      throw call.args().is(2, "ON")
-          ? CommandError.of("ERR client side caching is not supported by this server")
-          : CommandError.SYNTAX;
-    }
-    call.reply().ok();
-  }
-
-  private static void trackingInfo(Call call) {
-    call.reply().map(3).bulk("flags").set(1).bulk("off");
-    call.reply().bulk("redirect").integer(-1).bulk("prefixes").array(0);
-  }
-
-  private static void caching(Call call) {
-    throw CommandError.of(
-        "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or"
-            + " OPTOUT mode enabled");
   }
 
   private static void noEvict(Call call) {

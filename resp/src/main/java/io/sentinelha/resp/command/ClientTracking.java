@@ -1,6 +1,7 @@
 package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.command.Tracking.Caching;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +42,15 @@ public final class ClientTracking {
     this.request = call.args();
   }
 
-  /** For servers that have no keys: everything is accepted as Redis does. */
-  public static void register(Registry registry) {
+  /** The listener is told of each client that has turned tracking on or off. */
+  public static void register(Registry registry, Consumer<Client> listener) {
     registry
-        .on("client|tracking", call -> new ClientTracking(call).track())
+        .on(
+            "client|tracking",
+            call -> {
+              new ClientTracking(call).track();
+              listener.accept(call.client());
+            })
         .on("client|trackinginfo", ClientTracking::info)
         .on("client|caching", ClientTracking::caching)
         .on("client|getredir", ClientTracking::redirection);
@@ -100,7 +107,7 @@ public final class ClientTracking {
     flags.forEach(reply::bulk);
     reply.bulk("redirect").integer(tracking.on() ? tracking.redirect() : -1);
     reply.bulk("prefixes").array(tracking.prefixes().size());
-    tracking.prefixes().forEach(reply::bulk);
+    tracking.prefixes().forEach(prefix -> reply.bulk(ByteText.toBytes(prefix)));
   }
 
   private static List<String> flags(CommandServer server, Tracking tracking) {
@@ -154,7 +161,7 @@ public final class ClientTracking {
       if (request.is(i, "REDIRECT") && more) {
         readRedirect(++i);
       } else if (request.is(i, "PREFIX") && more) {
-        prefixes.add(request.text(++i));
+        prefixes.add(ByteText.of(request.bytes(++i)));
       } else if (request.is(i, "BCAST")) {
         broadcast = true;
       } else if (request.is(i, "OPTIN")) {

@@ -4,8 +4,7 @@ import io.sentinelha.resp.server.Client;
 import java.util.List;
 
 /**
- * What a client said with CLIENT TRACKING and CLIENT CACHING. It is only remembered: a server that
- * registers these commands has no keys that could become invalid.
+ * What a client said with CLIENT TRACKING and CLIENT CACHING.
  *
  * @param on whether keys are tracked at all
  * @param choice whether keys count only when, or unless, CLIENT CACHING said so
@@ -15,7 +14,7 @@ import java.util.List;
  * @param prefixes for broadcast; empty means all keys
  * @param caching what CLIENT CACHING said about the next command
  */
-record Tracking(
+public record Tracking(
     boolean on,
     Choice choice,
     boolean broadcast,
@@ -25,14 +24,14 @@ record Tracking(
     Caching caching) {
 
   /** Which keys count. */
-  enum Choice {
+  public enum Choice {
     ALL,
     OPTIN,
     OPTOUT
   }
 
   /** What was said about the next command. */
-  enum Caching {
+  public enum Caching {
     UNSAID,
     YES,
     NO
@@ -42,12 +41,12 @@ record Tracking(
   static final Tracking OFF =
       new Tracking(false, Choice.ALL, false, false, 0, List.of(), Caching.UNSAID);
 
-  Tracking {
+  public Tracking {
     prefixes = List.copyOf(prefixes);
   }
 
   /** What a client has said. */
-  static Tracking of(Client client) {
+  public static Tracking of(Client client) {
     Tracking said = client.attachment(Tracking.class);
     return said == null ? OFF : said;
   }
@@ -55,5 +54,12 @@ record Tracking(
   /** The same with something else said about the next command. */
   Tracking withCaching(Caching said) {
     return new Tracking(on, choice, broadcast, noLoop, redirect, prefixes, said);
+  }
+
+  /** Whether the client caches what it reads now. */
+  public boolean remembersReads() {
+    return on
+        && !broadcast
+        && (choice == Choice.OPTIN ? caching == Caching.YES : caching != Caching.NO);
   }
 }

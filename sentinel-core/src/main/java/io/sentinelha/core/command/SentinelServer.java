@@ -70,7 +70,7 @@ public final class SentinelServer extends CommandServer {
     this.onRejected = onRejected;
     Registry registry = registry();
     registry.table(SentinelServer.class, TABLE);
-    ClientTracking.register(registry);
+    ClientTracking.register(registry, client -> {}); // There are no keys to track.
     ConnectionCommands.register(registry);
     CommandCommands.register(registry);
     PubSubCommands.register(registry);
