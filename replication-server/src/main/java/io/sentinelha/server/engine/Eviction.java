@@ -28,6 +28,9 @@ public final class Eviction {
 
   private static final CommandError OOM =
       CommandError.of("OOM command not allowed when used memory > 'maxmemory'.");
+  private static final CommandError HEAP_FULL =
+      CommandError.of(
+          "OOM the data fill the Java heap: delete keys, or restart with a larger -Xmx");
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
   private static final byte[] UNLINK = "UNLINK".getBytes(ISO_8859_1);
 
@@ -38,7 +41,15 @@ public final class Eviction {
   private static final int KEYS_PER_LOOK = 16;
 
   private final Engine engine;
-  private boolean wasFull;
+
+  /**
+   * What the data may take of the Java heap; the collector, snapshots and replies need the rest.
+   */
+  private final long heapBytes = Runtime.getRuntime().maxMemory() / 4 * 3;
+
+  /** Why the running command may not grow the data; null if it may. */
+  private @Nullable CommandError shortage;
+
   private final Memory memory;
   private final SplittableRandom random;
   private final EvictionPool pool = new EvictionPool();
@@ -80,9 +91,12 @@ public final class Eviction {
     frequencies = new FrequencyClock(random, factor, decay);
     policyName.onChange(this::policyChanged);
     Guard.Switch limit = registry.guard(Guard.Place.MEMORY, this::check);
+    // Early enough that no burst of writes fills the heap before the next look.
+    registry.cron(
+        () -> limit.set(most.value() > 0 || memory.used() > heapBytes / 2 || shortage != null));
     most.onChange(
         () -> {
-          limit.set(most.value() > 0);
+          limit.set(true);
           goOnLater();
         });
   }
@@ -104,15 +118,15 @@ public final class Eviction {
 
   private @Nullable CommandError check(Client client, Command command, Args args) {
     if (!engine.executor().isInScript()) {
-      wasFull = most.value() > 0 && !makeRoom();
+      shortage = !makeRoom() ? OOM : memory.used() > heapBytes ? HEAP_FULL : null;
     }
-    return wasFull && growsMemory(client, command) ? OOM : null;
+    return shortage != null && growsMemory(client, command) ? shortage : null;
   }
 
   /** Refuses if memory was short when the running command began. */
   public void requireRoom() {
-    if (wasFull && most.value() > 0) {
-      throw OOM;
+    if (shortage != null) {
+      throw shortage;
     }
   }
 
