@@ -4,12 +4,14 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
+import io.sentinelha.resp.command.Help;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.EndStep;
 import io.sentinelha.server.engine.Registry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Commands about the server as a whole. */
 final class ServerCommands implements CommandFamily {
@@ -27,8 +29,11 @@ final class ServerCommands implements CommandFamily {
     CommandCommands.register(registry.common());
     new ConfigCommands().register(registry);
     new DebugCommands().register(registry);
-    registry.absent("cluster", "this server is not part of a cluster");
-    registry.absent("module", "this server loads no modules");
+    Stream.of("cluster|info", "cluster|nodes", "cluster|slots", "readonly", "readwrite", "asking")
+        .forEach(name -> registry.on(name, ServerCommands::noCluster));
+    registry
+        .on("module|list", call -> call.reply().array(0))
+        .on("module|help", call -> Help.write(call, "MODULE"));
     new InfoSections().register(registry);
   }
 
@@ -79,5 +84,9 @@ final class ServerCommands implements CommandFamily {
       return;
     }
     call.engine().ending().request(call, new EndStep.Wish(save, noSave, now, force));
+  }
+
+  private static void noCluster(Call call) {
+    throw CommandError.of("ERR This instance has cluster support disabled");
   }
 }

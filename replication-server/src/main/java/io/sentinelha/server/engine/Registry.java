@@ -31,12 +31,6 @@ public final class Registry {
     return this;
   }
 
-  /** See {@link io.sentinelha.resp.server.Registry#absent}. */
-  public Registry absent(String lowerCaseName, String reason) {
-    common.absent(lowerCaseName, reason);
-    return this;
-  }
-
   /**
    * Says what a command of a table does.
    *

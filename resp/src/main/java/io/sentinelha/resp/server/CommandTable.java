@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class CommandTable {
 
   private final Map<String, Command> byName = new TreeMap<>();
-  private final Map<String, String> absent = new TreeMap<>();
 
   /** Under which name a command is called, if not under its own; empty if it cannot be called. */
   private final Map<Command, String> renamed = new HashMap<>();
@@ -65,16 +64,6 @@ public final class CommandTable {
       parent.add(command);
     }
     index = new Command[0];
-  }
-
-  /** Says why a command that clients may look for is not there. */
-  void addAbsent(String name, String reason) {
-    absent.put(name, reason);
-  }
-
-  /** Why a command is not there; null if there is nothing special to say. */
-  @Nullable String absence(String name) {
-    return absent.get(name.toLowerCase(Locale.ROOT));
   }
 
   /**

@@ -244,10 +244,6 @@ public class Dispatcher {
   }
 
   private CommandError unknown(Args args) {
-    String absence = server.commands().absence(args.printed(0));
-    if (absence != null) {
-      return CommandError.latin("ERR unknown command '" + args.printed(0) + "': " + absence);
-    }
     StringBuilder beginning = new StringBuilder();
     for (int i = 1; i < args.count() && beginning.length() < 128; i++) {
       String text = args.printed(i);

@@ -32,16 +32,6 @@ public final class Registry {
   }
 
   /**
-   * Says why a command is not there that clients may look for.
-   *
-   * @param reason {@code this server runs no scripts}
-   */
-  public Registry absent(String lowerCaseName, String reason) {
-    server.commands().addAbsent(lowerCaseName, reason);
-    return this;
-  }
-
-  /**
    * Says what a command of a table does.
    *
    * @param fullName {@code set}, {@code client|list}
