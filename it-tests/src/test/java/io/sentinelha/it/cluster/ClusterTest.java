@@ -89,7 +89,11 @@ final class ClusterTest {
 
   private static boolean isReady(ServerProcess supervisor) throws IOException {
     Map<String, String> m = RespClient.toMap(Seeds.ask(supervisor, "SENTINEL", "MASTER", "m"));
-    return "1".equals(m.get("num-slaves"))
+    boolean isLinked =
+        RespClient.elements(Seeds.ask(supervisor, "SENTINEL", "REPLICAS", "m")).stream()
+            .anyMatch(replica -> "ok".equals(RespClient.toMap(replica).get("master-link-status")));
+    return isLinked
+        && "1".equals(m.get("num-slaves"))
         && "2".equals(m.get("num-other-sentinels"))
         && "1000".equals(m.get("down-after-milliseconds"));
   }

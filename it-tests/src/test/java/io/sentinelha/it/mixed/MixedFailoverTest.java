@@ -32,7 +32,7 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void everySupervisorListsTheOthersAndHasAQuorum(List<Kind> kinds) throws Exception {
+  void p1EverySupervisorListsTheOthersAndHasAQuorum(List<Kind> kinds) throws Exception {
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       List<String> ids = new ArrayList<>();
       for (int i : group.all().toArray()) {
@@ -55,7 +55,7 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0} led by {1}")
   @MethodSource("groupsAndLeaders")
-  void killedPrimaryIsReplacedByTheLeaderOfEitherKind(List<Kind> kinds, Kind leading)
+  void p1KilledPrimaryIsReplacedByTheLeaderOfEitherKind(List<Kind> kinds, Kind leading)
       throws Exception {
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       int leader = group.first(leading);
