@@ -111,4 +111,19 @@ final class HandoverTest {
     assertThat(replies).hasSize(1);
     assertThat(world.data(2).isPrimary() || world.data(3).isPrimary()).isTrue();
   }
+
+  @Test
+  void aPingThatIsUnderWayDoesNotMakeAFailoverSkipThePause() {
+    World world = busy(1);
+    while (world.supervisor(1).primary(PRIMARY).node().link().unansweredSince() < 0) {
+      world.run(1);
+    }
+
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
+    world.run(5_000);
+
+    assertThat(hasMoved(world)).isTrue();
+    assertThat(acknowledged)
+        .allMatch(world.data(world.data(2).isPrimary() ? 2 : 3).data()::contains);
+  }
 }

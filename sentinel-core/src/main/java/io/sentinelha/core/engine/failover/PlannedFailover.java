@@ -48,7 +48,9 @@ public final class PlannedFailover {
   /** An operator ordered a failover, which takes place whether the primary can pause or not. */
   public static void attempt(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    if (primary.settings.failsOverAtOnce() || node.link.isSilent() || !node.link.canSend(1)) {
+    // A ping that is merely under way is no reason to do without the pause.
+    boolean hangs = node.link.silence(ctx.now) > PATIENCE_MILLIS;
+    if (primary.settings.failsOverAtOnce() || hangs || !node.link.canSend(1)) {
       Election.stand(ctx, primary, true);
       return;
     }
