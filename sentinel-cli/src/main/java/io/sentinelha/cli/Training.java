@@ -73,10 +73,10 @@ final class Training {
   }
 
   private void server() throws IOException, InterruptedException {
+    Files.writeString(folder.resolve("s.conf"), "port 0\n");
     Path socket = folder.resolve("socket");
     try (ServerProcess trainee =
-        start(
-            Main.class, "server", "--port", "0", "--unixsocket", socket.toString(), "--save", "")) {
+        start(Main.class, "server", "s.conf", "--unixsocket", socket.toString(), "--save", "")) {
       Await.until(
           "the server listens", PATIENCE_MILLIS, () -> !trainee.isAlive() || Files.exists(socket));
       Rehearsal.main(new String[] {socket.toString()});

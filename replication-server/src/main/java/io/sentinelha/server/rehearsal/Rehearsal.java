@@ -38,6 +38,11 @@ public final class Rehearsal {
           List.of("LATENCY", "LATEST"),
           List.of("SCAN", "0", "COUNT", "100"),
           List.of("ROLE"),
+          List.of("CLIENT", "PAUSE", "0", "WRITE"),
+          List.of("CLIENT", "UNPAUSE"),
+          List.of("CLIENT", "KILL", "TYPE", "pubsub"),
+          List.of("PUBLISH", "rehearsal", "hello"),
+          List.of("CONFIG", "REWRITE"),
           List.of("MULTI"),
           List.of("DBSIZE"),
           List.of("EXEC"));
