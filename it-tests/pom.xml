@@ -76,6 +76,8 @@
             <!-- The class that takes longest comes first, so that nobody waits for it alone. -->
             <runOrder>reversealphabetical</runOrder>
             <environmentVariables>
+              <!-- Servers live for seconds here: the optimizing compiler would only take the processors. -->
+              <SENTINEL_JAVA_OPTS>-XX:TieredStopAtLevel=1</SENTINEL_JAVA_OPTS>
               <!-- All images are made on this machine, and none is ever asked for elsewhere: neither
                    the cleaner (the tests clean up themselves) nor the one that tries mounts. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>

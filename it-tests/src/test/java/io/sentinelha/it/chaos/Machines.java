@@ -25,6 +25,7 @@ final class Machines {
 
   void equip(ContainerNode node) {
     if (!node.name.startsWith("supervisor")) {
+      node.container().withEnv("SENTINEL_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
       return;
     }
     try {

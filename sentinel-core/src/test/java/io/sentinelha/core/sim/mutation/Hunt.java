@@ -2,12 +2,14 @@ package io.sentinelha.core.sim.mutation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /** Looks for every mutation, seed by seed from 1, until a rule is broken. */
 public final class Hunt {
@@ -31,9 +33,12 @@ public final class Hunt {
     }
   }
 
-  static Catch hunt(Mutation mutation) {
+  private static Catch hunt(Mutation mutation, long firstGuess) {
     Mutant mutant = Mutant.of(mutation);
-    for (long seed = 1; seed <= MAX_SEEDS; seed++) {
+    for (long seed :
+        LongStream.concat(LongStream.of(firstGuess), LongStream.rangeClosed(1, MAX_SEEDS))
+            .distinct()
+            .toArray()) {
       Optional<String> rule = mutant.brokenRule(seed);
       // What is broken without the mutation, too, says nothing about it.
       if (rule.isPresent() && isSound(mutation, seed)) {
@@ -50,12 +55,13 @@ public final class Hunt {
   }
 
   /** Hunts all of them, as many at once as there are cores; tells each in the order of the list. */
-  static List<Catch> huntAll(Consumer<Catch> told) {
+  static List<Catch> huntAll(Map<String, Integer> firstGuesses, Consumer<Catch> told) {
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
       List<Future<Catch>> running = new ArrayList<>();
       for (Mutation mutation : Mutation.ALL) {
-        running.add(pool.submit(() -> hunt(mutation)));
+        running.add(
+            pool.submit(() -> hunt(mutation, firstGuesses.getOrDefault(mutation.name(), 1))));
       }
       List<Catch> all = new ArrayList<>();
       for (Future<Catch> one : running) {
@@ -74,7 +80,7 @@ public final class Hunt {
   public static void main(String[] args) {
     System.out.println("| mutation | rule that it breaks | seeds until caught | caught by |");
     System.out.println("| --- | --- | ---: | --- |");
-    List<Catch> all = huntAll(one -> System.out.println(one.row()));
+    List<Catch> all = huntAll(Map.of(), one -> System.out.println(one.row()));
     System.exit(all.stream().allMatch(one -> one.seed.isPresent()) ? 0 : 1);
   }
 }

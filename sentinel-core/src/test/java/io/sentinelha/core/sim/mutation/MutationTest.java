@@ -2,14 +2,31 @@ package io.sentinelha.core.sim.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The simulation finds every deliberate fault; a mutation whose source changed is an error. */
 final class MutationTest {
 
+  /** Seeds from "make mutations" that are tried first. One that is outdated only costs time. */
+  private static final Map<String, Integer> LATE =
+      Map.ofEntries(
+          Map.entry("vote given although saving failed", 82),
+          Map.entry("votes of other epochs counted", 166),
+          Map.entry("candidate does not stand down", 72),
+          Map.entry("no replica is cut off", 132),
+          Map.entry("one replica too few is cut off", 132),
+          Map.entry("replicas are compared by what they said before they were cut off", 132),
+          Map.entry("a pause outlives its switchover", 1912),
+          Map.entry("dead voters ignored", 86),
+          Map.entry("no abort on timeout", 239),
+          Map.entry("lineage forgotten", 91),
+          Map.entry("never synchronised replica eligible", 296),
+          Map.entry("smallest offset wins", 548));
+
   @Test
   void everyMutationIsFound() {
-    assertThat(Hunt.huntAll(one -> {}))
+    assertThat(Hunt.huntAll(LATE, one -> {}))
         .hasSizeGreaterThanOrEqualTo(15)
         .allSatisfy(one -> assertThat(one.seed()).as(one.mutation().name()).isPresent());
   }
