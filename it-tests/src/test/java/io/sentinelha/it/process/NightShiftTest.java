@@ -3,6 +3,7 @@ package io.sentinelha.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.group.Ports;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.Cli;
@@ -41,6 +42,8 @@ final class NightShiftTest {
             .contains(former.port + " is DOWN and cannot be failed over");
       }
 
+      expect("reset my*", 1, "is down", "--force");
+
       try (ServerProcess events =
           ServerProcess.start(
               List.of(Product.launcher(), "events", "--follow", "-p", "" + port),
@@ -76,6 +79,25 @@ final class NightShiftTest {
 
       expect("explain", 0, "was failed over", "NOAUTH");
       expect("doctor", 6, "is refused by 127.0.0.1:" + group.primary().port, "auth-pass");
+    }
+  }
+
+  @Test
+  void aRefusedPromotionIsAnOutageAlsoAmongOtherMasters() throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
+        RespClient supervisor = group.connect(group.supervisors().get(0))) {
+      port = supervisor.port;
+      for (ServerProcess server : group.servers()) {
+        try (RespClient client = group.connect(server)) {
+          client.call("ACL", "SETUSER", "default", "-slaveof", "-replicaof");
+        }
+      }
+      supervisor.send("SENTINEL", "MONITOR", "other", "127.0.0.1", "" + Ports.free(1).get(0), "2");
+      group.killMaster();
+
+      expect("what-if --master mymaster", 5, "cannot be failed over");
+      expect("explain", 0, "mymaster: master", "cannot be failed over");
+      expect("status", 5, "NOPERM");
     }
   }
 

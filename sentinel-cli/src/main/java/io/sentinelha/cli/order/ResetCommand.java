@@ -2,8 +2,12 @@ package io.sentinelha.cli.order;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Refusal;
+import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.Glob;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** SENTINEL RESET. */
@@ -21,8 +25,23 @@ public final class ResetCommand extends ClientCommand {
   @Parameters(paramLabel = "PATTERN", description = "A master's name, or a pattern with * and ?.")
   private String pattern = "";
 
+  @Option(names = "--force", description = "Also while a master is down.")
+  private boolean force;
+
   @Override
   public Integer call() {
+    Glob wanted = Glob.of(Bytes.utf8(pattern));
+    for (Map<String, String> master : target.ask("MASTERS").maps()) {
+      String name = master.getOrDefault("name", "");
+      if (!force
+          && wanted.matches(Bytes.utf8(name))
+          && master.getOrDefault("flags", "").contains("s_down")) {
+        throw new Refusal(
+            Refusal.FAILED,
+            TextRule.visible(name)
+                + " is down, so its replicas would not be found again; --force resets all the same");
+      }
+    }
     long count = Long.parseLong(target.ask("RESET", pattern).text());
     if (count == 0) {
       throw new Refusal(Refusal.NO_SUCH_PRIMARY, "no such master: see 'sentinel masters'");

@@ -61,7 +61,9 @@ public final class SetCommand extends ClientCommand {
         List.of("supervisor", "answer"));
     if (!answers.values().stream().allMatch(OK::equals)) {
       throw new Refusal(
-          Refusal.FAILED, "not every supervisor has the change: repeat it when all are back");
+          Refusal.FAILED,
+          "not every supervisor has the change: repeat it for those that are down;"
+              + " a redis-sentinel takes only its own settings");
     }
     return 0;
   }

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.query.Survey.Sight;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -42,7 +43,9 @@ final class Diagnosis {
                         "",
                         "supervisor " + address + " was not checked: " + why.text(),
                         null,
-                        "check it from its own machine")));
+                        why.status() == Refusal.FAILED
+                            ? "nothing, if it is a redis-sentinel; else upgrade it"
+                            : "check it from its own machine")));
     return diagnosis.found.stream().sorted(Problem.WORST_FIRST).toList();
   }
 

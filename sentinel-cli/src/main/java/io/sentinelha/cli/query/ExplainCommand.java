@@ -41,7 +41,7 @@ public final class ExplainCommand extends ClientCommand {
   @Option(
       names = "--master",
       paramLabel = "NAME",
-      description = "The master's name; may be left out when only one is watched.")
+      description = "The master's name; may be left out when only one is watched, or one is down.")
   private Optional<String> master = Optional.empty();
 
   @Option(
@@ -58,12 +58,15 @@ public final class ExplainCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    String name = master.orElseGet(() -> onlyOne(target.masters()));
+    Outages outages = Outages.at(target, master);
+    String name =
+        master
+            .or(() -> outages.problems().stream().map(Problem::master).findFirst())
+            .orElseGet(() -> onlyOne(target.masters()));
     hear(target, name, failover);
     List<Target> others = target.peers(name);
     Optional<String> id = failover.or(() -> witnesses.stream().findFirst().map(Witness::id));
     others.forEach(other -> hearPatiently(other, name, id));
-    Outages outages = Outages.at(target, Optional.of(name));
     if (!target.wantsJson()) {
       outages.print(out(), hasColours());
       outages.printTimelines(new VisibleWriter(out()));

@@ -40,6 +40,10 @@ record Outages(List<JsonNode> masters) {
         .toList();
   }
 
+  boolean isAnyStuck() {
+    return problems().stream().anyMatch(problem -> problem.code().equals("outage"));
+  }
+
   void print(PrintWriter out, boolean hasColours) {
     if (!masters.isEmpty()) {
       new StatusText(out, hasColours).problems(problems(), "");
@@ -54,7 +58,8 @@ record Outages(List<JsonNode> masters) {
       master
           .path("supervisors")
           .forEach(peer -> names.put(peer.path("id").asText(), peer.path("address").asText()));
-      out.println("SO FAR, the supervisor that was asked");
+      out.println(
+          "SO FAR with " + master.path("name").asText() + ", the supervisor that was asked");
       for (JsonNode moment : master.path("outage")) {
         out.println(
             String.format(

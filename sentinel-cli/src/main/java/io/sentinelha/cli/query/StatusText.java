@@ -7,6 +7,7 @@ import io.sentinelha.cli.query.Survey.Sight;
 import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class StatusText {
   /** With more masters than these, the healthy ones get a line each. */
   private static final int MOST_IN_FULL = 3;
 
+  private static final int MOST_ALIKE = 10;
   private static final int RED = 31;
   private static final int GREEN = 32;
   private static final int YELLOW = 33;
@@ -35,7 +37,11 @@ final class StatusText {
     if (problems.isEmpty()) {
       out.println(painted(GREEN, "OK") + "  " + otherwise);
     }
+    Map<String, Integer> counts = new LinkedHashMap<>();
     for (Problem problem : problems) {
+      if (counts.merge(problem.code(), 1, Integer::sum) > MOST_ALIKE) {
+        continue;
+      }
       String label = String.format("%-8s", problem.severity().toUpperCase(Locale.ROOT));
       out.println(
           painted(problem.severity().equals(Problem.CRITICAL) ? RED : YELLOW, label)
@@ -43,6 +49,15 @@ final class StatusText {
               + TextRule.visible(problem.sentence()));
       out.println("          to do: " + TextRule.visible(problem.remedy()));
     }
+    counts.values().removeIf(count -> count <= MOST_ALIKE);
+    counts.forEach(
+        (code, count) ->
+            out.println(
+                "... and "
+                    + (count - MOST_ALIKE)
+                    + " more of the kind "
+                    + TextRule.visible(code)
+                    + "; --json has all"));
   }
 
   void groups(Survey survey, List<Problem> problems) {

@@ -5,6 +5,7 @@ import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Session;
 import io.sentinelha.cli.base.VisibleWriter;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,26 +52,25 @@ public final class WhatIfCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    List<Map<String, Object>> forecasts = askAll();
-    PrintWriter out = out();
+    Outages outages = Outages.at(target, name);
+    PrintWriter text =
+        new VisibleWriter(target.wantsJson() ? new PrintWriter(Writer.nullWriter()) : out());
+    if (!target.wantsJson()) {
+      outages.print(out(), hasColours());
+    }
+    List<Map<String, Object>> forecasts = new ArrayList<>();
+    try (Session session = target.open()) {
+      for (String master : name.map(List::of).orElseGet(target::masters)) {
+        Map<String, Object> forecast = fields(session.ask(List.of("WHATIF", master)).items());
+        print(text, forecast);
+        forecasts.add(forecast);
+      }
+    }
     if (target.wantsJson()) {
-      Output.json(out, "ForecastList", forecasts);
-    } else {
-      Outages.at(target, name).print(out, hasColours());
-      PrintWriter visible = new VisibleWriter(out);
-      forecasts.forEach(forecast -> print(visible, forecast));
+      Output.json(out(), "ForecastList", forecasts);
     }
     boolean good = forecasts.stream().allMatch(f -> GOOD.contains(text(f, "outcome")));
-    return good ? 0 : WOULD_NOT;
-  }
-
-  private List<Map<String, Object>> askAll() {
-    List<String> names = name.map(List::of).orElseGet(target::masters);
-    try (Session session = target.open()) {
-      return names.stream()
-          .map(master -> fields(session.ask(List.of("WHATIF", master)).items()))
-          .toList();
-    }
+    return good && !outages.isAnyStuck() ? 0 : WOULD_NOT;
   }
 
   /** A flat list of names and values, as they come in both protocols, as a map. */

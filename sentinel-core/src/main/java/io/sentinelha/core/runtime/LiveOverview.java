@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -34,6 +35,7 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   private static final long BALANCER_MILLIS = 1_000;
   private static final long LONGEST_WAIT_MILLIS = 250;
+  private static final long SWEEP_MILLIS = 1_000;
   private static final long LOOK_NANOS = 2_000_000;
 
   /** More primaries than fit on a screen are shown as they last reported. */
@@ -44,6 +46,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final Consumer<Event> engine;
   private final FailoverHistory history;
   private final Supplier<StatusJson.Surroundings> surroundings;
+  private final AtomicLong sweepsUntil = new AtomicLong();
   private final SideThread aside = new SideThread("what-if");
 
   LiveOverview(
@@ -86,8 +89,14 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
+    // Waiting for reports would make a sweep over hundreds of primaries take minutes.
+    long now = clock.getAsLong();
+    boolean isSweep =
+        now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
+            && view().primaries().size() > MOST_REFRESHED;
     return afterReports(
-        List.of(name), () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+        isSweep ? List.of() : List.of(name),
+        () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
   }
 
   private <T> CompletableFuture<T> afterReports(Collection<String> names, Supplier<T> answer) {

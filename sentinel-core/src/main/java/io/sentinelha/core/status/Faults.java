@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,9 @@ final class Faults {
 
   /** Supervisors notice a silent primary up to a ping apart, and then ask each other. */
   private static final long AGREEMENT_MILLIS = 2_000;
+
+  /** A failover that works takes a fraction of this. */
+  private static final long OVERDUE_MILLIS = 5_000;
 
   private final PrimaryView primary;
   private final QuorumCheck quorum;
@@ -77,6 +81,7 @@ final class Faults {
     return obstacle()
         .or(this::disagreement)
         .or(this::failedAttempt)
+        .or(this::overdue)
         .map(
             o ->
                 Finding.critical(
@@ -107,12 +112,15 @@ final class Faults {
               "start more supervisors, or lower the quorum: sentinel set --all "
                   + primary.name()
                   + " quorum "
-                  + quorum.usable()));
+                  + Math.min(quorum.usable(), Ballot.majority(primary.peers().size() + 1))));
     }
     if (primary.promotable() == 0) {
       return Optional.of(
           primary.replicas().isEmpty()
-              ? Finding.critical("no-replica", "no replica is known", "add a replica")
+              ? Finding.critical(
+                  "no-replica",
+                  "no replica is known",
+                  "add a replica; supervisors learn of it from the master")
               : Finding.critical(
                   "no-replica",
                   "no replica is fit",
@@ -157,6 +165,17 @@ final class Faults {
                     && now - primary.node().downSince() >= AGREEMENT_MILLIS)
         .reduce((earlier, later) -> later)
         .map(moment -> Finding.critical("aborted", moment.details(), "see 'sentinel explain'"));
+  }
+
+  /** For causes that only the leader sees, such as a promotion that the replica refuses. */
+  private Optional<Finding> overdue() {
+    return now - primary.node().downSince() < OVERDUE_MILLIS
+        ? Optional.empty()
+        : Optional.of(
+            Finding.critical(
+                "overdue",
+                "no promotion has succeeded so far",
+                "look for a refused command in 'sentinel status' and 'sentinel explain'"));
   }
 
   private void replica(NodeView replica) {
