@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,11 @@ final class RehearsalTest {
         DataServer.start(
             ServerConfig.of(
                 List.of(
-                    "--port", "0", "--unixsocket", socket.toString(), "--dir", folder.toString())),
+                    Files.writeString(folder.resolve("s.conf"), "port 0\n").toString(),
+                    "--unixsocket",
+                    socket.toString(),
+                    "--dir",
+                    folder.toString())),
             status -> {})) {
       Rehearsal.main(new String[] {socket.toString()});
       try (RawClient client = new RawClient(server.listen())) {
