@@ -239,7 +239,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.test.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
+            <argLine>${jvm.test.args} -XX:+UseSerialGC</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>

@@ -75,6 +75,7 @@
             <forkCount>${it.forks}</forkCount>
             <!-- The class that takes longest comes first, so that nobody waits for it alone. -->
             <runOrder>reversealphabetical</runOrder>
+            <argLine>${jvm.test.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
             <environmentVariables>
               <!-- Servers live for seconds here: the optimizing compiler would only take the processors. -->
               <SENTINEL_JAVA_OPTS>-XX:TieredStopAtLevel=1</SENTINEL_JAVA_OPTS>
