@@ -311,7 +311,7 @@ final class SocketTest {
   void whatIsNotThereIsRefusedWithTheReason() throws Exception {
     start();
     assertThat(client().call("CLUSTER", "INFO"))
-        .isEqualTo("-ERR unknown command 'CLUSTER': this server is not part of a cluster\r\n");
+        .isEqualTo("-ERR This instance has cluster support disabled\r\n");
   }
 
   @Test
