@@ -24,10 +24,12 @@ final class AllDownTest {
   @EnumSource(names = {"BUNDLED", "REDIS"})
   void olderDataDoNotReplaceTheNewest(DataServers kind) throws IOException, InterruptedException {
     List<List<String>> servers =
-        kind.commands("--appendonly", "yes", "--enable-debug-command", "yes");
+        kind.commands(
+            "--appendonly", "yes", "--appendfsync", "always", "--enable-debug-command", "yes");
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), folder)) {
       ServerProcess oldest = group.primary();
       write(group, "first");
+      Bundled.awaitSameData(group); // Replication is asynchronous.
       oldest.kill();
       ServerProcess newest = group.server(group.awaitSwitch(Bundled.PATIENCE_MILLIS));
       ServerProcess other =
@@ -42,6 +44,7 @@ final class AllDownTest {
       write(group, "second");
       other.kill();
       write(group, "last");
+      Await.until("its file is complete", Bundled.PATIENCE_MILLIS, () -> isWritten(group));
       newest.kill();
 
       oldest.restart();
@@ -60,6 +63,14 @@ final class AllDownTest {
   private static void write(ProcessGroup group, String key) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       client.call("SET", key, "written");
+    }
+  }
+
+  /** After a full sync the append-only file is written anew. */
+  private static boolean isWritten(ProcessGroup group) throws IOException {
+    try (RespClient client = group.connect(group.primary())) {
+      String info = RespClient.text(client.call("INFO", "persistence"));
+      return info.contains("aof_rewrite_in_progress:0") && info.contains("aof_rewrite_scheduled:0");
     }
   }
 
