@@ -38,7 +38,8 @@ final class FloodTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    daemon = Daemon.start(folder);
+    // Without a limit the figure would tell when garbage is collected. One that holds more ends.
+    daemon = Daemon.startBy(List.of("env", "SENTINEL_JAVA_OPTS=-Xmx384m", Daemon.LAUNCHER), folder);
     bystander = new Bystander(daemon.port());
     residentBefore = daemon.process.residentKib();
   }

@@ -62,7 +62,9 @@ final class Leftover {
   void append(ByteBuf more, int length, int wanted, Buffers buffers) {
     if (bytes.length - to < length) {
       int size = length();
-      long grown = Math.max((long) size + length, Math.min(2L * size, Integer.MAX_VALUE - 8L));
+      // Doubling just before the known end of a request would hold twice its size.
+      long step = wanted >= (long) size + length ? size / 8 : size;
+      long grown = size + Math.max(length, step);
       long hoped = Math.min(wanted, 2L * size + NetServer.INBOX);
       long enough = Math.min(Math.max(grown, hoped), Integer.MAX_VALUE - 8L);
       byte[] larger = buffers.take((int) enough);
