@@ -85,9 +85,14 @@ public sealed interface Request
    *
    * @param millis after so long the node goes on by itself; 0 to go on at once
    * @param cuts whether clients are sent away, too, so that they ask where the primary is
+   * @param mustFollow whether it counts as refused if the node would refuse to become a replica
    */
   @Since(2)
-  record PauseWrites(long millis, boolean cuts) implements Request {}
+  record PauseWrites(long millis, boolean cuts, boolean mustFollow) implements Request {
+    public PauseWrites(long millis, boolean cuts) {
+      this(millis, cuts, false);
+    }
+  }
 
   /**
    * Tell a peer that no failover of a primary may begin by itself. Answered by {@code

@@ -237,7 +237,9 @@ final class RequestWriter {
       unsure.ifPresent(sent -> repeatDemotion(to, sent));
       to.list(done, "CLIENT", "UNPAUSE");
     } else {
-      RightsCheck.demotion(to, errors::add);
+      if (pause.mustFollow()) {
+        RightsCheck.demotion(to, errors::add);
+      }
       to.list(done, "CLIENT", "PAUSE", Long.toString(pause.millis()), "WRITE");
       if (pause.cuts()) {
         to.forget("CLIENT", "KILL", "TYPE", "normal");

@@ -141,7 +141,9 @@ final class RoleOrderTest {
                     heard, request -> request.startsWith("SLAVEOF") ? slaveof : "+OK"))) {
       links.open(server.address(), ChannelKind.COMMAND);
       links.next(Event.ChannelOpened.class);
-      links.send(new Request.PauseWrites(1_000, false));
+      links.send(new Request.PauseWrites(1_000, false, false));
+      assertThat(links.next(Event.WritesPaused.class).error()).isEmpty();
+      links.send(new Request.PauseWrites(1_000, false, true));
       assertThat(links.next(Event.WritesPaused.class).error().isPresent()).isEqualTo(isRefused);
     }
   }

@@ -42,9 +42,17 @@ public final class PlannedFailover {
 
   private static void pause(Context ctx, WatchedPrimary primary, DataNode node, long millis) {
     if (node.link.canSend(1)) {
+      boolean mustFollow =
+          primary.handover instanceof Pausing pausing && mustLoseNothing(primary, pausing);
       node.link.send(
-          ctx, new Request.PauseWrites(millis, false), primary.settings.renamedCommands());
+          ctx,
+          new Request.PauseWrites(millis, false, mustFollow),
+          primary.settings.renamedCommands());
     }
+  }
+
+  private static boolean mustLoseNothing(WatchedPrimary primary, Pausing pausing) {
+    return pausing.requestId() != 0 || primary.switchover.isPresent();
   }
 
   /** An operator ordered a failover, which takes place whether the primary can pause or not. */
@@ -117,7 +125,7 @@ public final class PlannedFailover {
       refuse(ctx, primary, pausing.requestId(), error.get());
       return;
     }
-    boolean must = pausing.requestId() != 0 || primary.switchover.isPresent();
+    boolean must = mustLoseNothing(primary, pausing);
     primary.handover = new CatchingUp(node, pausing.since(), -1, must);
     if (pausing.requestId() != 0) {
       ctx.answer(pausing.requestId(), Reply.OK);
