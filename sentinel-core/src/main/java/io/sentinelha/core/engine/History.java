@@ -29,4 +29,12 @@ public record History(String id, String previousId, long offset, long forkedAt) 
     boolean isPrefix = other.id.equals(previousId) && other.offset <= forkedAt;
     return isPrefix ? Kinship.PRIOR : Kinship.FOREIGN;
   }
+
+  /** How many bytes of a stream are known to be in these data. */
+  public long heldOf(String stream) {
+    if (id.equals(stream)) {
+      return offset;
+    }
+    return previousId.equals(stream) ? Math.max(0, forkedAt - 1) : 0;
+  }
 }

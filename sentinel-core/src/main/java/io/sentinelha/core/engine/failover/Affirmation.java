@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Selecting;
@@ -33,7 +34,15 @@ public final class Affirmation {
   private Affirmation() {}
 
   /** Whether replicas may be told to follow the present primary. */
-  public static boolean isConfirmed(Context ctx, WatchedPrimary primary) {
+  static boolean isConfirmed(Context ctx, WatchedPrimary primary) {
+    return isConfirmedSince(ctx, primary, Times.NEVER);
+  }
+
+  /**
+   * The same, by what the others have said from a moment on. A node that is out of its role since
+   * then may obey a leader that was not heard here.
+   */
+  public static boolean isConfirmedSince(Context ctx, WatchedPrimary primary, long since) {
     if (!primary.settings.isLossless()) {
       return true;
     }
@@ -41,6 +50,7 @@ public final class Affirmation {
     long knowing =
         primary.opinions().stream()
             .filter(o -> ctx.isVoter(o.peer.runId) && !epoch.isAfter(o.configEpoch))
+            .filter(o -> o.heardAt >= since)
             .count();
     return 1 + knowing >= Ballot.majority(primary.voters());
   }

@@ -147,7 +147,21 @@ public final class Lossless {
     int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
     return doubt < 0
         || (doubt == 0 && other.offset > best.offset)
-        || (doubt > 0 && !best.keepsMore && mayBeNewer(other, best, c));
+        || (doubt > 0 && !best.keepsMore && mayBeNewer(other, best, c))
+        || hasMoreFromBefore(other, best, c);
+  }
+
+  /**
+   * Whether the best one has not even all that the primary began with, and another one has more of
+   * that, as the primary before it does.
+   */
+  private static boolean hasMoreFromBefore(DataNode other, DataNode best, Circumstances c) {
+    if (!ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.PRIOR))) {
+      return false;
+    }
+    History known = c.lineage().orElseThrow();
+    long held = other.history.map(h -> h.heldOf(known.previousId())).orElse(0L);
+    return Math.min(held, known.heldOf(known.previousId())) > best.offset;
   }
 
   /**

@@ -185,11 +185,22 @@ public final class Promotion {
     Optional<String> stream = node.history.map(History::id);
     return !ctx.release.isFirst()
         && !node.replicationUp
+        && !wasPromotedIntoARing(node)
         && node.keys.isPresent()
         && primary.replicas().stream()
             .filter(
                 r -> r.reportedRole == Role.REPLICA && !r.history.map(History::id).equals(stream))
             .anyMatch(r -> r.keys.orElse(0) > 2 * node.keys.getAsLong());
+  }
+
+  /** Whether two orders crossed: it was promoted, and follows a node that follows it. */
+  private static boolean wasPromotedIntoARing(DataNode node) {
+    return node.history.filter(h -> h.forkedAt() >= 0).isPresent()
+        && node.follows
+            .flatMap(node.primary::replica)
+            .filter(r -> r.reportedRole == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
+            .flatMap(r -> r.follows)
+            .equals(Optional.of(node.address));
   }
 
   /**

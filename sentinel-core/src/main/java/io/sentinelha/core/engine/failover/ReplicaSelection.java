@@ -200,7 +200,7 @@ public final class ReplicaSelection {
           wasNeverSynced(replica) && replica.offset < c.lineage.map(History::offset).orElse(0L);
       case PRIOR -> true;
       case FOREIGN ->
-          (!isLinkedLately(replica) && !continues(replica, c)) || isOutdated(replica, c);
+          (!hasAllOfALinkedOne(replica) && !continues(replica, c)) || isOutdated(replica, c);
     };
   }
 
@@ -209,6 +209,18 @@ public final class ReplicaSelection {
     return replica.reportedRole == Role.REPLICA
         && !wasNeverSynced(replica)
         && replica.follows.equals(Optional.of(replica.primary.node().address));
+  }
+
+  /** Whether it was linked lately, or is as far in the same stream as one that was. */
+  private static boolean hasAllOfALinkedOne(DataNode replica) {
+    Optional<String> stream = replica.history.map(History::id);
+    return isLinkedLately(replica)
+        || (stream.isPresent()
+            && replica.primary.replicas().stream()
+                .filter(
+                    other ->
+                        !other.isDown() && isLinkedLately(other) && other.offset <= replica.offset)
+                .anyMatch(other -> other.history.map(History::id).equals(stream)));
   }
 
   /** Whether another replica has followed further from where this one stopped. */
@@ -305,7 +317,8 @@ public final class ReplicaSelection {
   private static int doubtOfLineage(DataNode replica, Circumstances c) {
     Optional<Kinship> kinship = kinship(replica, c);
     if (kinship.isEmpty()) {
-      return wasNeverSynced(replica) ? 3 : 0; // Nothing to compare with: only the link speaks.
+      // Nothing to compare with: only the links speak.
+      return wasNeverSynced(replica) && !(c.offsetFirst && hasAllOfALinkedOne(replica)) ? 3 : 0;
     }
     return switch (kinship.get()) {
       case SAME -> wasNeverSynced(replica) && !c.offsetFirst ? 1 : 0; // Its offset tells.

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
@@ -67,6 +68,9 @@ public final class Voting {
   private boolean mayVote(WatchedPrimary primary, Event.IsDownAsked question, Epoch asked) {
     if (!question.ordered() && Restraints.of(ctx, primary).isPresent()) {
       return false;
+    }
+    if (primary.settings.isLossless() && primary.failover() instanceof Failover.Reconfiguring) {
+      return false; // It asks about the former primary, and would undo what the new one has taken.
     }
     return ctx.electorate
         .map(e -> e.mayVote(ctx.myId, question.candidate(), question.electorate(), asked))

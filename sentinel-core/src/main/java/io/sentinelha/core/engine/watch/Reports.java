@@ -164,7 +164,8 @@ public final class Reports {
             && !node.beingPromoted
             && looksSane(ctx, primary)
             && !expectsSwitch(ctx, primary)
-            && Affirmation.isConfirmed(ctx, primary)
+            && Affirmation.isConfirmedSince(
+                ctx, primary, node.reportedRoleSince + PROMOTION_WOULD_BE_KNOWN_MILLIS)
             && (stable || cameBackOutdated(primary, node))
             && isMyTurn(ctx, primary, node);
     if (mayMend && node.link.canSend(1)) {
@@ -216,7 +217,7 @@ public final class Reports {
   private static boolean mayMend(Context ctx, WatchedPrimary primary, DataNode node) {
     return primary.activeFailover().isEmpty()
         && looksSane(ctx, primary)
-        && Affirmation.isConfirmed(ctx, primary)
+        && Affirmation.isConfirmedSince(ctx, primary, node.followsSince)
         && isMyTurn(ctx, primary, node)
         && node.link.canSend(1);
   }

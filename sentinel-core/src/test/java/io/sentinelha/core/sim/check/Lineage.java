@@ -55,7 +55,7 @@ public final class Lineage implements Observer {
             .isPresent()) {
       return; // It differs only from what the primary came back with.
     }
-    if (neverSynced && foreign) {
+    if (neverSynced && foreign && !sharesNewStream(leader, primary, lost, report)) {
       throw new Violation(
           world,
           "foreign data that was never synchronised is not promoted",
@@ -78,7 +78,7 @@ public final class Lineage implements Observer {
       if (!other.address().equals(chosen.address)
           && isUsable(leader, other)
           && !hasLess(leader, other.address(), report, lost)
-          && isBetter(leader, other.address(), lost, foreign)) {
+          && isBetter(leader, other.address(), lost, foreign && !continues(lost, report))) {
         throw new Violation(
             world,
             "a replica that is fit goes before one of doubtful data",
@@ -99,8 +99,21 @@ public final class Lineage implements Observer {
   private static boolean followsOn(PrimaryView primary, Optional<History> lost, NodeInfo chosen) {
     return chosen.primary().equals(Optional.of(primary.node().address()))
         && chosen.linkDownSeconds() >= 0
-        && lost.flatMap(l -> chosen.history().filter(h -> h.previousId().equals(l.id())))
-            .isPresent();
+        && continues(lost, chosen);
+  }
+
+  private static boolean continues(Optional<History> lost, NodeInfo node) {
+    return lost.flatMap(l -> node.history().filter(h -> h.previousId().equals(l.id()))).isPresent();
+  }
+
+  /** Whether its stream is the one with which another replica went on to follow the primary. */
+  private boolean sharesNewStream(
+      Supervisor leader, PrimaryView primary, Optional<History> lost, NodeInfo chosen) {
+    return primary.replicas().stream()
+        .flatMap(other -> world.server(other.address()).flatMap(leader::reportOf).stream())
+        .filter(other -> followsOn(primary, lost, other))
+        .anyMatch(
+            other -> other.history().map(History::id).equals(chosen.history().map(History::id)));
   }
 
   /**
