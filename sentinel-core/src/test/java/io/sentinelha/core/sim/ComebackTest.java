@@ -87,4 +87,24 @@ final class ComebackTest {
             .count();
     assertThat(saved).isGreaterThanOrEqualTo(16);
   }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aReplicaThatReturnsLongAfterwardsDoesNotTakeOver(long seed) {
+    World world = World.of(seed, 3, 1, SETTINGS);
+    world.replicate(6_000, 3_000, 1_000);
+    world.addClient(PRIMARY, true, 100);
+    world.run(25_000);
+    world.data(2).pause();
+    world.data(1).kill();
+    world.data(1).restart(Start.OLD);
+    world.run(100_000);
+    long written = world.data(1).data().writes();
+
+    world.data(2).resume();
+    world.run(30_000);
+
+    assertThat(world.data(1).isPrimary()).isTrue();
+    assertThat(world.data(2).data().writes()).isGreaterThan(written);
+  }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
@@ -15,11 +16,21 @@ public final class Comeback {
   /** Fewer keys than one in so many are no data that were read from disk. */
   private static final long LEAST_SHARE = 2;
 
+  /** After so long, what it took since counts for more than what a latecomer has kept. */
+  private static final long SETTLED_MILLIS = 60_000;
+
   private Optional<History> history = Optional.empty();
   private long keys;
 
+  /** Since when the primary serves with what it came back with. */
+  private long servingSince = Times.NEVER;
+
   /** The primary was restarted; this is what it had said last. */
   public void begin(DataNode before) {
+    servingSince = Times.NEVER;
+    if (!before.hasLed) {
+      return; // It said that as a replica, and may have been promoted after the restart.
+    }
     // Unless it was restarted once more before anybody had copied it.
     Optional<String> stream = before.history.map(History::id);
     if (history.isEmpty()
@@ -27,6 +38,17 @@ public final class Comeback {
             .anyMatch(r -> r.history.map(History::id).equals(stream) && r.keys.orElse(0) > 0)) {
       history = before.history;
       keys = before.keys.orElse(0);
+    }
+  }
+
+  /** The node reported. */
+  void reported(DataNode node, long now) {
+    if (history.isEmpty() || node.isLoading || node.isDown()) {
+      servingSince = Times.NEVER;
+    } else if (servingSince == Times.NEVER) {
+      servingSince = now;
+    } else if (now - servingSince >= SETTLED_MILLIS) {
+      over();
     }
   }
 
@@ -70,5 +92,6 @@ public final class Comeback {
   void pass(Archive archive) {
     history = archive.optional(History.class, history);
     keys = archive.number(keys);
+    servingSince = archive.number(servingSince);
   }
 }

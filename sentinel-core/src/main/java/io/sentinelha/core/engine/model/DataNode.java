@@ -256,6 +256,7 @@ public final class DataNode {
     attached = info.replicas().stream().map(primary::known).toList();
     cutOff.takeReport(info.fencedIn(), now);
     cutOff.reportCame();
+    comeback.reported(this, now);
     infoAt = now;
     infoText = info.text();
   }

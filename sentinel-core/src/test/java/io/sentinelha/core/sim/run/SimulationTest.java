@@ -75,6 +75,26 @@ final class SimulationTest {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
 
+  /**
+   * A leader that has missed a failover; a supervisor that has, and is cut off with both primaries;
+   * supervisors that never saw the primary; a second death before any replica has caught up.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {317_302, 431_632, 443_487, 468_617})
+  void whoKnowsTooLittleLosesNoWriteOfALosslessGroup(long seed) {
+    assertThat(SeedRun.of(seed).rule()).isEmpty();
+  }
+
+  /**
+   * A restart that is seen only after the promotion; two orders that cross; equal data under
+   * different orders; a stream that only replicas tell of; a stray primary that has it all.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {177_812, 305_719, 333_011, 251_200, 575_913})
+  void aGroupEndsWithTheRightPrimaryAfterConfusion(long seed) {
+    assertThat(SeedRun.of(seed).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
