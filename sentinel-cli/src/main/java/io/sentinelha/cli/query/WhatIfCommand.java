@@ -128,7 +128,8 @@ public final class WhatIfCommand extends ClientCommand {
   }
 
   private static String address(Map<String, Object> of) {
-    return text(of, "ip") + ":" + text(of, "port");
+    String host = text(of, "ip");
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + text(of, "port");
   }
 
   private static String text(Map<String, Object> of, String field) {

@@ -113,11 +113,17 @@ public record SupervisorView(
                 .filter(p -> !p.isDown() && !p.abstains() && isVoter(p.runId()))
                 .count();
     int usable = canVote() && isVoter(myId) ? peers + 1 : peers;
-    int voters = electorate.map(Electorate::size).orElse(primary.peers().size() + 1);
-    return QuorumCheck.of(usable, voters, primary.settings().quorum(), primary.restraint());
+    return QuorumCheck.of(
+        usable, voters(primary), primary.settings().quorum(), primary.restraint());
   }
 
-  private boolean isVoter(String id) {
+  /** Among how many a majority is counted. */
+  public int voters(PrimaryView primary) {
+    return electorate.map(Electorate::size).orElse(primary.peers().size() + 1);
+  }
+
+  /** Whether somebody's opinion and vote count. */
+  public boolean isVoter(String id) {
     return electorate.map(e -> e.counts(id)).orElse(true);
   }
 

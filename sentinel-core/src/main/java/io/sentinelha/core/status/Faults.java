@@ -24,11 +24,13 @@ final class Faults {
 
   private final PrimaryView primary;
   private final QuorumCheck quorum;
+  private final int voters;
   private final long now;
   private final List<Finding> found = new ArrayList<>();
 
   private Faults(SupervisorView view, PrimaryView primary, long now) {
     this.primary = primary;
+    this.voters = view.voters(primary);
     this.quorum = view.checkQuorum(primary);
     this.now = now;
   }
@@ -112,7 +114,7 @@ final class Faults {
               "start more supervisors, or lower the quorum: sentinel set --all "
                   + primary.name()
                   + " quorum "
-                  + Math.min(quorum.usable(), Ballot.majority(primary.peers().size() + 1))));
+                  + Math.min(quorum.usable(), Ballot.majority(voters))));
     }
     if (primary.promotable() == 0) {
       return Optional.of(

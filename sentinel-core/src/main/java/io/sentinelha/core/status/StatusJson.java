@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
-import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -79,7 +78,7 @@ public final class StatusJson {
   }
 
   private void master(ObjectNode json, PrimaryView primary) {
-    int voters = view.electorate().map(Electorate::size).orElse(primary.peers().size() + 1);
+    int voters = view.voters(primary);
     boolean isReplaced = !primary.address().equals(primary.node().address());
     json.put("name", primary.name()).put("address", primary.address().toString());
     json.put("state", isReplaced ? "ok" : primary.status()).put("failover", primary.failover());

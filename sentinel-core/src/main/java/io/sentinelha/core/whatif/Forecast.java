@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param address where the primary is now
  * @param agreeing supervisors that would find it down, this one included
  * @param quorum as configured: how many must agree
- * @param voters all known supervisors, the dead included
+ * @param voters among how many a majority is counted, the dead included
  * @param votes that this supervisor would get, its own included; 0 when it would not stand
  * @param needed votes that make a leader: the majority of the voters, or the quorum if that is more
  * @param downAfterMillis silence after which it would be found down

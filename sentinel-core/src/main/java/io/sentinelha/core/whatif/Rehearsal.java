@@ -127,6 +127,7 @@ final class Rehearsal {
         .forEach(
             peer -> peers.put(peer.address(), PeerActor.asSeen(peer, primary.settings(), liveNow)));
     perform(engine.step(START, new Event.Retune(0, periods(view))));
+    view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
     Optional<Restraint> restraint = primary.restraint().filter(r -> r.until() > liveNow);
     this.isPaused = restraint.isPresent();
     restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));

@@ -38,10 +38,12 @@ public final class WhatIf {
    */
   public static Optional<Forecast> of(SupervisorView view, String name, long now) {
     return Optional.ofNullable(view.primaries().get(name))
-        .map(primary -> primary.isFailingOver() ? underWay(primary) : forecast(view, primary, now));
+        .map(
+            primary ->
+                primary.isFailingOver() ? underWay(view, primary) : forecast(view, primary, now));
   }
 
-  private static Forecast underWay(PrimaryView primary) {
+  private static Forecast underWay(SupervisorView view, PrimaryView primary) {
     List<Witness> peers =
         primary.peers().stream()
             .map(p -> new Witness(p.runId(), p.address(), p.saysPrimaryIsDown(), false, ""))
@@ -52,9 +54,9 @@ public final class WhatIf {
         Outcome.UNDER_WAY,
         1 + (int) peers.stream().filter(Witness::agrees).count(),
         primary.settings().quorum(),
-        peers.size() + 1,
+        view.voters(primary),
         0,
-        needed(primary),
+        needed(view, primary),
         primary.settings().downAfterMillis(),
         primary.settings().refusedDownAfterMillis(),
         0,
@@ -82,9 +84,9 @@ public final class WhatIf {
         outcome(view, primary, end, agreeing, votes),
         agreeing,
         primary.settings().quorum(),
-        peers.size() + 1,
+        view.voters(primary),
         votes,
-        needed(primary),
+        needed(view, primary),
         primary.settings().downAfterMillis(),
         primary.settings().refusedDownAfterMillis(),
         tiltMillis(view, now),
@@ -104,14 +106,14 @@ public final class WhatIf {
         if (agreeing < primary.settings().quorum()) {
           yield Outcome.NO_AGREEMENT;
         }
-        boolean cannotSave = view.savingFails() && votes < needed(primary);
+        boolean cannotSave = view.savingFails() && votes < needed(view, primary);
         yield cannotSave ? Outcome.UNSAVED : Outcome.NO_LEADER;
       }
     };
   }
 
-  private static int needed(PrimaryView primary) {
-    int majority = Ballot.majority(primary.peers().size() + 1);
+  private static int needed(SupervisorView view, PrimaryView primary) {
+    int majority = Ballot.majority(view.voters(primary));
     return Math.max(majority, primary.settings().quorum());
   }
 
@@ -121,6 +123,9 @@ public final class WhatIf {
       @Nullable PeerView after,
       Optional<Epoch> candidacy,
       long now) {
+    if (!view.isVoter(peer.runId())) {
+      return new Witness(peer.runId(), peer.address(), false, false, "no member of the cluster");
+    }
     boolean agrees = after != null && after.saysPrimaryIsDown();
     boolean votes =
         after != null

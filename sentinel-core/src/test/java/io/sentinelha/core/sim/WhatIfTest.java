@@ -4,6 +4,7 @@ import static io.sentinelha.core.sim.World.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
@@ -12,6 +13,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
+import io.sentinelha.quorum.Epoch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a supervisor says would happen is what then happens. */
@@ -328,5 +331,19 @@ final class WhatIfTest {
                   ? "for " + (now - replica.downSince()) + " ms"
                   : "report " + (now - replica.infoAt()) + " ms old");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 3, PROMOTION", "3, 7, NO_LEADER", "1, 3, NO_AGREEMENT"})
+  void inAClusterItsVotersCount(int members, int atLeast, Forecast.Outcome outcome) {
+    World world = acquainted(1, 3, 2, 2);
+    List<String> ids = world.supervisors().stream().map(Supervisor::runId).limit(members).toList();
+    Electorate voters = new Electorate(1, Epoch.ZERO, ids, List.of(), atLeast, false);
+    world.supervisor(1).feed(new Event.Voters(voters));
+
+    Forecast forecast = forecast(world, world.supervisor(1));
+
+    assertThat(forecast.outcome()).isEqualTo(outcome);
+    assertThat(forecast.voters()).isEqualTo(atLeast);
   }
 }
