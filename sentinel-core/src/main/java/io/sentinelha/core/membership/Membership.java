@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.ClusterNode;
 import io.sentinelha.quorum.roster.ClusterStatus;
@@ -23,8 +24,11 @@ import io.sentinelha.quorum.roster.Saved;
 import io.sentinelha.quorum.roster.Surroundings;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +65,9 @@ public final class Membership implements AutoCloseable {
 
     /** Whether the engine has an election or a failover under way. */
     boolean isFailingOver();
+
+    /** What the engine watches now. */
+    Collection<PrimaryView> primaries();
 
     /** The most votes that any master's quorum asks for. */
     int highestQuorum();
@@ -258,11 +265,19 @@ public final class Membership implements AutoCloseable {
   private void install(Roster roster, boolean anew) {
     SortedMap<String, String> shared = roster.shared();
     SortedMap<String, String> before = anew ? SharedPrimaries.alike(applied, shared) : applied;
+    List<Event> scripts = new ArrayList<>();
     if (anew) {
+      host.primaries().stream()
+          .filter(
+              primary -> shared.containsKey(primary.name()) && !before.containsKey(primary.name()))
+          .forEach(
+              primary ->
+                  scripts.addAll(SharedPrimaries.scripts(primary.name(), primary.settings())));
       SharedPrimaries.orders(applied, before).forEach(host::feed);
     }
     if (roster.exists()) {
       SharedPrimaries.orders(before, shared).forEach(host::feed);
+      scripts.forEach(host::feed);
       applied = shared;
     } else if (anew) {
       applied = new TreeMap<>();

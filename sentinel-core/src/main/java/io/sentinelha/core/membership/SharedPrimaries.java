@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The masters that a cluster watches, as its members agree on them. The key of a master is its
@@ -152,6 +153,15 @@ final class SharedPrimaries {
       }
     }
     return orders;
+  }
+
+  /** What gives a master that is watched anew its scripts back: they are this machine's. */
+  static List<Event> scripts(String name, PrimarySettings own) {
+    return Stream.concat(
+            own.notificationScript().map(path -> List.of("notification-script", path)).stream(),
+            own.reconfigScript().map(path -> List.of("client-reconfig-script", path)).stream())
+        .<Event>map(words -> new Event.Set(0, name, words))
+        .toList();
   }
 
   private static Endpoint place(String text) {

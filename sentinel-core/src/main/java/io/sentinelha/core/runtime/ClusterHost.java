@@ -16,6 +16,7 @@ import io.sentinelha.quorum.Epoch;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -90,6 +91,11 @@ final class ClusterHost implements Membership.Host {
   public boolean isFailingOver() {
     return loop.view().primaries().values().stream()
         .anyMatch(SupervisorView.PrimaryView::isFailingOver);
+  }
+
+  @Override
+  public Collection<SupervisorView.PrimaryView> primaries() {
+    return loop.view().primaries().values();
   }
 
   @Override

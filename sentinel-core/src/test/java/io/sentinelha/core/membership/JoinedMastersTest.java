@@ -3,6 +3,7 @@ package io.sentinelha.core.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,5 +18,11 @@ final class JoinedMastersTest {
     assertThat(SharedPrimaries.orders(kept, joined))
         .hasSize(2)
         .contains(new Event.Set(0, "same", List.of("quorum", "2")));
+  }
+
+  @Test
+  void oneThatIsWatchedAnewGetsItsScriptBack() {
+    assertThat(SharedPrimaries.scripts("m", PrimarySettings.defaults(1).withReconfigScript("/vip")))
+        .containsExactly(new Event.Set(0, "m", List.of("client-reconfig-script", "/vip")));
   }
 }
