@@ -1,6 +1,5 @@
 package io.sentinelha.core.engine;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -63,11 +62,6 @@ public record PrimarySettings(
     requireAtLeast(0, refusedDownAfterMillis, "connection-refused-down-after-milliseconds");
     requireAtLeast(0, failoverCooldownMillis, "failover-cooldown");
     renamedCommands = Map.copyOf(renamedCommands);
-  }
-
-  /** Whether SENTINEL SET has an option of this name, whatever the case of its letters. */
-  public static boolean isOption(String name) {
-    return SettingOptions.NAMES.contains(name.toLowerCase(Locale.ROOT));
   }
 
   /** The defaults of Redis Sentinel. */

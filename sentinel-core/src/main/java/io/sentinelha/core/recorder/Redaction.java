@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.resp.ByteText;
 import java.security.InvalidKeyException;
@@ -13,10 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -34,21 +33,6 @@ final class Redaction {
   private static final String ALGORITHM = "HmacSHA256";
   private static final int MARK_BYTES = 8;
 
-  /** Options with values that are texts and no secrets, and how many. */
-  private static final Map<String, Integer> TEXTS =
-      Map.of(
-          "auth-user",
-          1,
-          "rename-command",
-          2,
-          "write-safety",
-          1,
-          "promotion-order",
-          1,
-          "failover-pauses-writes",
-          1);
-
-  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,10}");
   private static final int MOST_REMEMBERED = 1_000;
 
   private final Optional<Mac> mac;
@@ -98,24 +82,22 @@ final class Redaction {
   }
 
   /**
-   * Options of SENTINEL SET. What is neither the name of an option nor a number may be a password
-   * in the wrong place, and is shown only where a text belongs.
+   * Options of SENTINEL SET. From the first one that is refused on, any word may be a password in
+   * the wrong place.
    */
   private List<String> options(List<String> words) {
     List<String> shown = new ArrayList<>(words);
-    int texts = 0;
-    for (int i = 0; i < words.size(); i++) {
-      String word = words.get(i);
-      if (i > 0 && shown.get(i - 1).equalsIgnoreCase("auth-pass")) {
-        shown.set(i, mark(word));
-        texts = 0;
-      } else if (texts > 0) {
-        texts--;
-      } else if (PrimarySettings.isOption(word)) {
-        texts = TEXTS.getOrDefault(word.toLowerCase(Locale.ROOT), 0);
-      } else if (!NUMBER.matcher(word).matches()) {
-        shown.set(i, mark(word));
+    int at = 0;
+    try {
+      while (at < words.size()) {
+        int consumed = SettingOptions.apply(PrimarySettings.defaults(1), words, at).consumed();
+        if (words.get(at).equalsIgnoreCase("auth-pass")) {
+          shown.set(at + 1, mark(words.get(at + 1)));
+        }
+        at += consumed;
       }
+    } catch (SettingOptions.BadOption refused) {
+      shown.subList(at, shown.size()).replaceAll(this::mark);
     }
     return shown;
   }

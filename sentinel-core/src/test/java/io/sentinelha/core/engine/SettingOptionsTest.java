@@ -9,10 +9,6 @@ import org.junit.jupiter.api.Test;
 /** Which options SENTINEL SET has: the recorder trusts that every other word may be a secret. */
 final class SettingOptionsTest {
 
-  private static String refusal(String option) {
-    return refusal(option, "\u0001", "\u0001");
-  }
-
   private static String refusal(String option, String first, String second) {
     SettingOptions.BadOption bad =
         catchThrowableOfType(
@@ -32,20 +28,5 @@ final class SettingOptionsTest {
     assertThat(refusal("auth-pass", "x".repeat(65_537), ""))
         .isEqualTo("ERR A value of SENTINEL SET 'auth-pass' can have 65536 bytes at most");
     assertThat(refusal("x".repeat(1_000_000), "", "")).hasSizeLessThan(500);
-  }
-
-  @Test
-  void theNamesAreThoseThatCanBeSetOrAreDenied() {
-    assertThat(SettingOptions.NAMES)
-        .allSatisfy(name -> assertThat(refusal(name)).matches(".*(Control|denied).*"));
-    for (String name : SettingOptions.NAMES) {
-      SettingOptions.BadOption bad =
-          catchThrowableOfType(
-              SettingOptions.BadOption.class,
-              () -> SettingOptions.apply(PrimarySettings.defaults(2), List.of(name, "", "x"), 0));
-      assertThat(bad == null ? "" : bad.text()).as(name).doesNotContain("Unknown option");
-    }
-    assertThat(PrimarySettings.isOption("AUTH-PASS")).isTrue();
-    assertThat(PrimarySettings.isOption("auth-pss")).isFalse();
   }
 }

@@ -86,6 +86,9 @@ final class RecorderTest {
       flight.feed(new Event.Set(2, "p", List.of("auth-pass", "pw-\u0001control")));
       flight.feed(new Event.Set(3, "p", List.of("nosuch", "auth-pass", "pw-misplaced")));
       flight.feed(new Event.Set(4, "p", List.of("auth-pss", "pw-typo")));
+      flight.feed(new Event.Set(4, "p", List.of("auth-pss", "8675309123")));
+      flight.feed(new Event.Set(4, "p", List.of("write-safety", "pw-for-a-word")));
+      flight.feed(new Event.Set(4, "p", List.of("client-reconfig-script", "/bin/true")));
       flight.feed(new Event.Set(4, "p", List.of("pw-wrong-place", "3")));
       flight.feed(new Event.Set(4, "p", List.of("quorum", "pw-for-a-number")));
       flight.feed(
