@@ -41,6 +41,7 @@ final class DnsFinder implements Finder {
 
   private final Discovery.Dns settings;
   private final String servers;
+  private final Once odd = new Once();
   private final Sieve sieve = new Sieve();
 
   DnsFinder(Discovery.Dns settings) {
@@ -63,6 +64,10 @@ final class DnsFinder implements Finder {
     try {
       return sieve.names(records(), this::name);
     } catch (NameNotFoundException e) {
+      odd.warn(
+          "DNS does not know the name",
+          settings.name(),
+          "nobody is up yet, or it is not written in full: search domains are not tried");
       return List.of();
     } catch (NamingException e) {
       throw new IOException(
@@ -77,8 +82,7 @@ final class DnsFinder implements Finder {
   }
 
   // JNDI can be made to run what a server sends, by a name with the scheme of another provider:
-  // such
-  // a name never gets here, and this provider makes nothing but text of answers.
+  // such a name never gets here, and this provider makes nothing but text of answers.
   @SuppressWarnings({"BanJNDI", "JdkObsolete"})
   private List<String> records() throws NamingException {
     Hashtable<String, String> environment = new Hashtable<>();

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Makes names of the pods behind a Kubernetes service, which the API server knows. */
@@ -62,7 +63,7 @@ final class KubernetesFinder implements Finder {
   }
 
   private JsonNode ask() throws IOException {
-    if (!endpoints.startsWith("https:") && !settings.insecure()) {
+    if (!endpoints.toLowerCase(Locale.ROOT).startsWith("https:") && !settings.insecure()) {
       throw new IOException("the token is sent by https alone, unless insecure is allowed");
     }
 
@@ -118,7 +119,7 @@ final class KubernetesFinder implements Finder {
     String host =
         switch (settings.addressType()) {
           case IP -> address.path("ip").asText();
-          case DNS -> behind(address.path("ip").asText().replace('.', '-'), "");
+          case DNS -> behind(address.path("ip").asText().replace('.', '-').replace(':', '-'), "");
           case HOSTNAME -> behind(hostname(address), settings.service() + ".");
         };
     return new NodeName(settings.app(), host, 0);

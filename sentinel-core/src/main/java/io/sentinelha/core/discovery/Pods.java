@@ -27,6 +27,7 @@ final class Pods {
   static final String EPOCH = "sentinelha.io/epoch";
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
+  private static final int FORBIDDEN = 403;
   private static final int CONFLICT = 409;
 
   /** Where one supervisor takes a master to be. */
@@ -34,6 +35,7 @@ final class Pods {
 
   private final PodLabels settings;
   private final JsonClient client;
+  private final Once odd = new Once();
 
   Pods(PodLabels settings) {
     this.settings = settings;
@@ -47,8 +49,16 @@ final class Pods {
     String query = "?labelSelector=" + URLEncoder.encode(settings.selector(), UTF_8);
     List<JsonNode> pods = send(request(query)).json().path("items").valueStream().toList();
     boolean isDone = true;
+    IOException failure = null;
     for (Master master : masters) {
-      isDone &= label(master, pods);
+      try {
+        isDone &= label(master, pods);
+      } catch (IOException e) { // A name that is no label's value must not hold up the others.
+        failure = new IOException("master " + master.name() + ": " + e.getMessage(), e);
+      }
+    }
+    if (failure != null) {
+      throw failure;
     }
     return isDone;
   }
@@ -61,6 +71,10 @@ final class Pods {
     Optional<JsonNode> wanted = pods.stream().filter(pod -> isAt(pod, master.host())).findFirst();
     if (Stream.concat(labelled.stream(), wanted.stream())
         .anyMatch(pod -> epoch(pod) > master.epoch())) {
+      odd.warn(
+          "a pod has a newer epoch, so its label stays",
+          master.name(),
+          "if the supervisors have lost their files, remove the annotation " + EPOCH);
       return true;
     }
     // Off the former master first: for a moment no pod is better than two.
@@ -80,6 +94,7 @@ final class Pods {
 
   private static boolean isAt(JsonNode pod, String host) {
     return host.equals(pod.at("/status/podIP").asText())
+        || pod.at("/status/podIPs").findValuesAsText("ip").contains(host)
         || (host + ".").startsWith(pod.at("/metadata/name").asText() + ".");
   }
 
@@ -110,7 +125,9 @@ final class Pods {
           answer.status()
               + " "
               + answer.json().path("message").asText()
-              + "; the service account must be allowed to list and patch pods");
+              + (answer.status() == FORBIDDEN
+                  ? "; the service account must be allowed to list and patch pods"
+                  : ""));
     }
     return answer;
   }

@@ -76,9 +76,13 @@ final class PodsTest {
   }
 
   private boolean label(String host, long epoch) throws IOException {
+    return label(new Pods.Master("m", host, epoch));
+  }
+
+  private boolean label(Pods.Master... masters) throws IOException {
     return new Pods(
             new PodLabels("app=redis", "127.0.0.1:" + server.getAddress().getPort(), account))
-        .label(List.of(new Pods.Master("m", host, epoch)));
+        .label(List.of(masters));
   }
 
   @ParameterizedTest
@@ -111,5 +115,14 @@ final class PodsTest {
     patchStatus = 403;
 
     assertThatThrownBy(() -> label("r-10", 6)).hasMessageContaining("list and patch pods");
+  }
+
+  @Test
+  void aMasterThatIsRefusedDoesNotHoldUpTheNext() {
+    patchStatus = 422;
+    assertThatThrownBy(
+            () -> label(new Pods.Master("a:b", "r-10", 6), new Pods.Master("m", "r-1", 6)))
+        .hasMessageNotContaining("service account");
+    assertThat(patches).hasSize(2);
   }
 }
