@@ -112,9 +112,6 @@ final class DormantSettings {
   }
 
   private void tls() {
-    String missing = "is not there yet: leave it out";
-    only("tls-ciphers", "", missing + "; the Java runtime's are used");
-    only("tls-ciphersuites", "", missing + "; the Java runtime's are used");
     flag("tls-cluster", false);
     text("tls-dh-params-file", "");
     flag("tls-prefer-server-ciphers", false);

@@ -24,11 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Clients that come over TLS are served, and their certificates checked if that is wished. */
@@ -74,14 +77,18 @@ final class TlsTest {
     return DataServer.start(ServerConfig.of(all), status -> {});
   }
 
-  private String talk(@Nullable KeyStore own) throws Exception {
+  private SSLSocket connect(@Nullable KeyStore own) throws Exception {
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(store);
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(own, PASSWORD);
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(own == null ? null : keys.getKeyManagers(), trust.getTrustManagers(), null);
-    try (Socket socket = context.getSocketFactory().createSocket("127.0.0.1", port)) {
+    return (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port);
+  }
+
+  private String talk(@Nullable KeyStore own) throws Exception {
+    try (Socket socket = connect(own)) {
       socket.setSoTimeout(20_000);
       socket.getOutputStream().write("PING\r\nQUIT\r\n".getBytes(US_ASCII));
       return new String(socket.getInputStream().readAllBytes(), US_ASCII);
@@ -110,7 +117,7 @@ final class TlsTest {
     try (DataServer server = start("--tls-auth-clients", "no");
         RawClient plain = new RawClient(port)) {
       plain.sendRaw("PING\r\n");
-      plain.isClosed();
+      await().atMost(PATIENCE).until(plain::isClosed);
       assertThat(talk(null)).isEqualTo("+PONG\r\n+OK\r\n");
       assertThat(server.port()).isZero();
     }
@@ -177,5 +184,28 @@ final class TlsTest {
 
   private static boolean isRefused(List<ILoggingEvent> logged) {
     return logged.stream().anyMatch(line -> line.getMessage().contains("the old ones stay in use"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TLSv1.1 tlsv1.2, tls-ciphers, DEFAULT:!MEDIUM:!AES, _WITH_CHACHA20_POLY1305_SHA256",
+    "TLSv1.2, tls-ciphers, EECDH+AESGCM:-AES256@STRENGTH, _WITH_AES_128_GCM_SHA256",
+    "TLSv1.2, tls-ciphers, ECDHE-RSA-AES128-SHA256:ECDHE-ECDSA-AES128-SHA256, _AES_128_CBC_SHA256",
+    "TLSv1.3, tls-ciphersuites, TLS_CHACHA20_POLY1305_SHA256, TLS_CHACHA20_POLY1305_SHA256"
+  })
+  void ciphersAreChosenAsInRedis(String versions, String directive, String list, String used)
+      throws Exception {
+    try (DataServer server =
+            start("--tls-auth-clients", "no", "--tls-protocols", versions, "--" + directive, list);
+        SSLSocket socket = connect(null)) {
+      assertThat(socket.getSession().getCipherSuite()).endsWith(used);
+      assertThat(server.port()).isZero();
+    }
+  }
+
+  @Test
+  void aListWithoutASafeCipherEndsTheStart() {
+    assertThatThrownBy(() -> start("--tls-auth-clients", "no", "--tls-ciphers", "RC4-MD5"))
+        .hasMessageContaining("tls-ciphers names no cipher");
   }
 }

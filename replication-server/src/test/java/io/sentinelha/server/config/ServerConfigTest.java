@@ -165,8 +165,7 @@ final class ServerConfigTest {
         .isEqualTo(
             """
             redis.conf:1: cluster-enabled: cluster mode is not there: say no, or use redis-server
-            redis.conf:2: loadmodule: modules cannot be loaded: leave it out, or use redis-server
-            redis.conf:3: tls-ciphers: is not there yet: leave it out; the Java runtime's are used""");
+            redis.conf:2: loadmodule: modules cannot be loaded: leave it out, or use redis-server""");
   }
 
   /** All that the redis.conf of a distribution sets but for replication. */

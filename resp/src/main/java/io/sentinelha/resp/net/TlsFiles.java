@@ -72,6 +72,7 @@ public final class TlsFiles {
                   !asks
                       ? ClientAuth.NONE
                       : clients.equals("optional") ? ClientAuth.OPTIONAL : ClientAuth.REQUIRE);
+      ciphers().ifPresent(builder::ciphers);
       if (hasAuthorities()) {
         builder.trustManager(new ByteArrayInputStream(authorities()));
       }
@@ -95,7 +96,10 @@ public final class TlsFiles {
 
   /** What a connection that goes out needs of the files, as they were when they were read. */
   record Outgoing(
-      List<X509Certificate> authorities, List<String> protocols, Optional<OwnCertificate> own) {
+      List<X509Certificate> authorities,
+      List<String> protocols,
+      Optional<List<String>> ciphers,
+      Optional<OwnCertificate> own) {
 
     /** The name of the other end is not compared, as in Redis: it is often an address. */
     void prepare(SslContextBuilder builder) {
@@ -104,6 +108,7 @@ public final class TlsFiles {
           .endpointIdentificationAlgorithm(null)
           .trustManager(authorities)
           .protocols(protocols);
+      ciphers.ifPresent(builder::ciphers);
       own.ifPresent(ours -> builder.keyManager(ours.key(), ours.certificates()));
     }
   }
@@ -126,6 +131,7 @@ public final class TlsFiles {
       return new Outgoing(
           Pem.certificates(new ByteArrayInputStream(authorities())),
           protocols(),
+          ciphers(),
           hasOwn ? Optional.of(own(kind)) : Optional.empty());
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
@@ -141,16 +147,23 @@ public final class TlsFiles {
         "certificate, key or authorities cannot be used: " + cause.getMessage(), e);
   }
 
+  private Optional<List<String>> ciphers() {
+    return Ciphers.of(value("tls-ciphers"), value("tls-ciphersuites"));
+  }
+
+  /** Older versions may be named beside these, but the Java runtime does not speak them. */
   private List<String> protocols() {
     String wanted = value("tls-protocols").trim();
     List<String> words = wanted.isEmpty() ? PROTOCOLS : List.of(wanted.split(" +"));
+    List<String> spoken =
+        PROTOCOLS.stream().filter(name -> words.stream().anyMatch(name::equalsIgnoreCase)).toList();
     for (String word : words) {
-      if (!PROTOCOLS.contains(word)) {
+      if (spoken.isEmpty() || !word.matches("(?i)TLSv1([.][123])?")) {
         throw new IllegalArgumentException(
             "tls-protocols may name " + String.join(" and ", PROTOCOLS) + ", not " + word);
       }
     }
-    return words;
+    return spoken;
   }
 
   private boolean hasAuthorities() {

@@ -39,6 +39,8 @@ public final class TlsSettings {
           TextSetting.of("tls-ca-cert-file", ""),
           TextSetting.of("tls-ca-cert-dir", ""),
           TextSetting.oneOf("tls-auth-clients", "yes", "no", "yes", "optional"),
+          TextSetting.of("tls-ciphers", ""),
+          TextSetting.of("tls-ciphersuites", ""),
           TextSetting.phrase("tls-protocols", "", String::trim));
   private volatile @Nullable SslContext context;
   private List<Long> state = List.of();

@@ -1,0 +1,100 @@
+package io.sentinelha.resp.net;
+
+import io.netty.handler.ssl.CipherSuiteConverter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Chooses among the ciphers that the Java runtime finds safe, by lists as OpenSSL reads them. As
+ * there, a word that names none of them is passed over.
+ */
+final class Ciphers {
+
+  /** The words that stand for several ciphers, and the Java names of those; both as patterns. */
+  private static final Map<String, String> GROUPS =
+      Map.ofEntries(
+          Map.entry("ALL|DEFAULT|HIGH", ".*"),
+          Map.entry("k?(ECDHE?|EECDH)", "TLS_ECDHE_.*"),
+          Map.entry("k?(DHE?|EDH)", "TLS_DHE_.*"),
+          Map.entry("k?RSA", "TLS_RSA_.*"),
+          Map.entry("aRSA", ".*_RSA_.*"),
+          Map.entry("a?ECDSA", ".*_ECDSA_.*"),
+          Map.entry("a?DSS", ".*_DSS_.*"),
+          Map.entry("AES", ".*_AES_.*"),
+          Map.entry("AES128", ".*_AES_128_.*"),
+          Map.entry("AES256", ".*_AES_256_.*"),
+          Map.entry("AESGCM", ".*_GCM_.*"),
+          Map.entry("CBC", ".*_CBC_.*"),
+          Map.entry("CHACHA20", ".*_CHACHA20_.*"),
+          Map.entry("SHA1?", ".*_SHA"),
+          Map.entry("SSLv3", "TLS_(RSA|DHE)_.*_SHA"),
+          Map.entry("TLSv1([.]0)?", "TLS_ECDHE_.*_SHA"),
+          Map.entry("TLSv1[.]2", ".*_SHA[0-9]+"),
+          Map.entry("SHA256", ".*_CBC_SHA256"),
+          Map.entry("SHA384", ".*_CBC_SHA384"));
+
+  private Ciphers() {}
+
+  /**
+   * The Java names of those that are wanted; empty if nothing was said.
+   *
+   * @param list for TLS 1.2
+   * @param suites for TLS 1.3
+   */
+  static Optional<List<String>> of(String list, String suites) {
+    if (list.isBlank() && suites.isBlank()) {
+      return Optional.empty();
+    }
+    List<String> safe =
+        List.of(((SSLSocketFactory) SSLSocketFactory.getDefault()).getDefaultCipherSuites());
+    List<String> chosen =
+        choose(
+            "tls-ciphersuites",
+            suites,
+            safe.stream().filter(name -> name.matches("TLS_(AES|CHACHA20)_.*")).toList());
+    chosen.addAll(
+        choose(
+            "tls-ciphers", list, safe.stream().filter(name -> name.contains("_WITH_")).toList()));
+    return Optional.of(chosen);
+  }
+
+  private static List<String> choose(String directive, String list, List<String> safe) {
+    Set<String> chosen = new LinkedHashSet<>();
+    Set<String> banned = new HashSet<>();
+    for (String word : (list.isBlank() ? "ALL" : list).split("[:, ]+|(?=@)", -1)) {
+      List<String> parts = List.of(word.replaceFirst("^[-+!]", "").split("[+]", -1));
+      List<String> meant =
+          safe.stream().filter(name -> parts.stream().allMatch(part -> means(part, name))).toList();
+      if (word.startsWith("!")) {
+        banned.addAll(meant);
+      } else if (word.startsWith("-")) {
+        meant.forEach(chosen::remove);
+      } else if (word.startsWith("+")) {
+        chosen.addAll(meant.stream().filter(chosen::remove).toList());
+      } else {
+        chosen.addAll(meant);
+      }
+    }
+    chosen.removeAll(banned);
+    if (chosen.isEmpty()) {
+      throw new IllegalArgumentException(
+          directive
+              + " names no cipher that this Java runtime finds safe: add one such as "
+              + safe.get(0));
+    }
+    return new ArrayList<>(chosen);
+  }
+
+  private static boolean means(String word, String name) {
+    return word.equals(name)
+        || word.equals(CipherSuiteConverter.toOpenSsl(name, false))
+        || GROUPS.entrySet().stream()
+            .anyMatch(group -> word.matches(group.getKey()) && name.matches(group.getValue()));
+  }
+}
