@@ -203,7 +203,7 @@ final class Recoveries {
 
   private LoadStage startingDump() throws IOException {
     InputStream in = Files.newInputStream(settings.dump());
-    RdbInput input = RdbInput.of(in, Files.size(settings.dump()), Limits.DEFAULT);
+    RdbInput input = RdbInput.of(in, Files.size(settings.dump()), Limits.SAVED);
     Loader loader =
         new Loader(
             engine,
@@ -220,7 +220,7 @@ final class Recoveries {
 
   private LoadStage dump(Path path, Loader.Mode mode) throws IOException {
     InputStream in = Files.newInputStream(path);
-    RdbInput input = RdbInput.of(in, Files.size(path), Limits.DEFAULT);
+    RdbInput input = RdbInput.of(in, Files.size(path), Limits.SAVED);
     return stage(in, input, loader(mode));
   }
 
@@ -275,7 +275,7 @@ final class Recoveries {
       return new CommandStage(engine, client, path, 0, mayBeCut, progress, marks);
     }
     InputStream in = Files.newInputStream(path);
-    RdbInput input = RdbInput.of(in, Files.size(path), Limits.DEFAULT);
+    RdbInput input = RdbInput.of(in, Files.size(path), Limits.SAVED);
     Loader loader = loader(Loader.Mode.WITH_COMMANDS);
     return new DumpThenCommands(
         stage(in, input, loader),

@@ -7,8 +7,11 @@ package io.sentinelha.server.rdb;
  */
 public record Limits(int longestString) {
 
-  /** What Redis can write. */
+  /** For what a client brings. */
   public static final Limits DEFAULT = new Limits(512 << 20);
+
+  /** For files and masters: the most that {@code proto-max-bulk-len} can allow. */
+  public static final Limits SAVED = new Limits(1 << 30);
 
   public Limits {
     if (longestString <= 0) {

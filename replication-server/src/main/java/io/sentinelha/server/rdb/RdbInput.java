@@ -99,6 +99,9 @@ public final class RdbInput {
     if (end - at >= count) {
       return;
     }
+    if (count > remaining()) { // An array is the caller's: nothing may be moved in it.
+      throw new RdbException("unexpected end of the dump", size);
+    }
     refill();
     while (end - at < count) {
       int got = in.read(buffer, end, buffer.length - end);

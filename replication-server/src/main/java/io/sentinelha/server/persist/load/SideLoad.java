@@ -67,7 +67,7 @@ public final class SideLoad {
     this.spool = file == null ? null : new Spool(in, file);
     InputStream source = spool == null ? in : spool;
     // How large it is, is the master's word: no memory is taken on it.
-    RdbInput input = RdbInput.of(source, Long.MAX_VALUE, Limits.DEFAULT);
+    RdbInput input = RdbInput.of(source, Long.MAX_VALUE, Limits.SAVED);
     long now = engine.now();
     loader =
         new Loader(
