@@ -115,6 +115,10 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
+    if (server.interlude().isOn()) { // The master's last writes may be waiting.
+      server.interlude().postpone(ctx.channel(), () -> channelInactive(ctx));
+      return;
+    }
     failed(problem == null ? "the other end has closed the connection" : problem);
   }
 
