@@ -60,8 +60,7 @@ final class ServerCommand implements Callable<Integer> {
     CountDownLatch end = new CountDownLatch(1);
     AtomicInteger status = new AtomicInteger();
     try (DataServer server = start(config, end, status);
-        PidFile pidFile = PidFile.write(folder, config.word("pidfile").orElse(""))) {
-      OrderlyEnd.PROCESS.onlyBy(server::requestEnd);
+        PidFile pidFile = acceptSignals(server, folder, config)) {
       log.info(
           "Sentinel HA {} server, PID: {}, port {}",
           Version.text(),
@@ -80,6 +79,12 @@ final class ServerCommand implements Callable<Integer> {
     }
     log.info("ready to exit, bye bye...");
     return status.get();
+  }
+
+  /** Whoever reads the process id may send a signal at once. */
+  private static PidFile acceptSignals(DataServer server, Path folder, ServerConfig config) {
+    OrderlyEnd.PROCESS.onlyBy(server::requestEnd);
+    return PidFile.write(folder, config.word("pidfile").orElse(""));
   }
 
   /** The server itself refuses what is wrong in these. */
