@@ -19,6 +19,9 @@ public final class CommandError extends RuntimeException {
   public static final CommandError NO_SUCH_KEY = of("ERR no such key");
   public static final CommandError TOO_LONG =
       of("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
+  public static final CommandError TOO_MUCH_AT_ONCE =
+      of(
+          "OOM too much at once for the memory that Java has left: send less, or restart with a larger -Xmx");
 
   private static final long serialVersionUID = 1L;
 

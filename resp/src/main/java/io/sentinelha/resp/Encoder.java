@@ -6,6 +6,7 @@ import java.util.Arrays;
 public final class Encoder {
 
   private static final int KEPT = 1 << 16;
+  private static final int LONGEST_ARRAY = Integer.MAX_VALUE - 8;
 
   private byte[] out = new byte[64];
   private int at;
@@ -62,9 +63,10 @@ public final class Encoder {
     return this;
   }
 
-  private void reserve(int more) {
+  /** Makes room for so many bytes more. */
+  public void reserve(int more) {
     if (out.length - at < more) {
-      out = Arrays.copyOf(out, Math.max(2 * out.length, at + more));
+      out = Arrays.copyOf(out, Math.max((int) Math.min(2L * out.length, LONGEST_ARRAY), at + more));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -10,6 +11,7 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,17 +24,7 @@ final class FullHeapTest {
   void writesAreRefusedAndWhatIsThereIsServed(int bytes, @TempDir Path folder) throws Exception {
     String value = "x".repeat(bytes);
     int port = Ports.free(1).get(0);
-    List<String> command =
-        List.of(
-            "env",
-            "SENTINEL_JAVA_OPTS=-Xmx256m",
-            Product.launcher(),
-            "server",
-            "--port",
-            "" + port,
-            "--save",
-            "");
-    try (ServerProcess server = ServerProcess.start(command, folder, "server", port)) {
+    try (ServerProcess server = start(folder, port, "no")) {
       Await.ready(port);
       try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
         assertThat(
@@ -55,6 +47,55 @@ final class FullHeapTest {
         assertThat(ask(client, "SET", "key0", value)).isEqualTo("OK");
       }
     }
+  }
+
+  @Test
+  void tooMuchAtOnceIsRefused(@TempDir Path folder) throws Exception {
+    String value = "x".repeat(100_000);
+    int port = Ports.free(1).get(0);
+    try (ServerProcess server = start(folder, port, "yes")) {
+      Await.ready(port);
+      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+        assertThat(
+                ask(
+                    client,
+                    "EVAL",
+                    "while true do redis.call('set', 'k', ARGV[1]) end",
+                    "0",
+                    value))
+            .startsWith("OOM too much at once");
+        ask(client, "MULTI");
+        String answer = "QUEUED";
+        while (answer.equals("QUEUED")) {
+          answer = ask(client, "SET", "queued", value);
+        }
+        assertThat(answer).startsWith("OOM too much at once");
+        assertThat(ask(client, "EXEC")).startsWith("EXECABORT");
+        assertThatThrownBy(() -> client.send("SET", "k", value.repeat(600)))
+            .isInstanceOf(IOException.class);
+      }
+      try (RespClient next = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+        assertThat(ask(next, "GET", "k")).isEqualTo(value);
+      }
+    }
+  }
+
+  private static ServerProcess start(Path folder, int port, String appends) throws IOException {
+    List<String> command =
+        List.of(
+            "env",
+            "SENTINEL_JAVA_OPTS=-Xmx256m",
+            Product.launcher(),
+            "server",
+            "--port",
+            "" + port,
+            "--save",
+            "",
+            "--dir",
+            folder.toString(),
+            "--appendonly",
+            appends);
+    return ServerProcess.start(command, folder, "server", port);
   }
 
   private static String ask(RespClient client, String... words) throws IOException {

@@ -39,6 +39,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
   private boolean rewritten;
   private boolean waiting;
   private boolean borrows;
+  private boolean hasWaited;
 
   /** Of a command that is run again. */
   private byte @Nullable [] readyKey;
@@ -52,6 +53,12 @@ public final class Call extends io.sentinelha.resp.server.Call {
   /** The command is run again because of this key. */
   void readyKey(byte @Nullable [] key) {
     readyKey = key;
+    hasWaited = true;
+  }
+
+  @Override
+  protected boolean hasWaited() {
+    return hasWaited;
   }
 
   @Override
@@ -247,6 +254,13 @@ public final class Call extends io.sentinelha.resp.server.Call {
   /** Says that something was changed that is no key, or whose watchers know already. */
   public void changed() {
     dirty++;
+  }
+
+  /** As {@link #changed()}, but counted at once, because this command goes on to save. */
+  public void changedBeforeSave() {
+    engine.addChanges(1);
+    rewritten = true;
+    engine.propagator().also(db.index(), args());
   }
 
   /** As {@link #changed(int, NotificationClass, String)}, when that was several changes. */

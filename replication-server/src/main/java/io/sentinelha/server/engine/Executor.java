@@ -9,6 +9,7 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.Dispatcher;
+import io.sentinelha.resp.server.HeapRoom;
 import io.sentinelha.server.keyspace.DataSession;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.keyspace.Execution;
@@ -66,6 +67,12 @@ public final class Executor extends Dispatcher implements Execution {
       return;
     }
     if (!session.queueBroken && !session.watchedChanged) { // Else EXEC runs nothing anyway.
+      session.queuedBytes += args.size();
+      if (!HeapRoom.carries(session.queuedBytes)) {
+        queue.clear();
+        refuse(client, command, CommandError.TOO_MUCH_AT_ONCE);
+        return;
+      }
       queue.add(new Queued(command, args.copy()));
     }
     client.reply().raw(QUEUED);

@@ -21,6 +21,7 @@ public final class DataSession implements Session {
 
   private Database db;
   public @Nullable List<Queued> queue;
+  public long queuedBytes;
   public boolean queueBroken;
   public boolean watchedChanged;
   final List<Watched> watched = new ArrayList<>();

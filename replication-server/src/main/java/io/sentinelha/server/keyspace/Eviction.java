@@ -10,6 +10,7 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.HeapRoom;
 import io.sentinelha.resp.server.Registry;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.observe.LatencyMonitor;
@@ -156,7 +157,14 @@ public final class Eviction {
 
   /** Refuses what would need so many bytes at once, if the runtime does not have them. */
   public void requireHeap(long bytes) {
-    if (memory.used() + bytes > heapBytes) {
+    if (memory.used() + bytes > heapBytes || !HeapRoom.has(bytes)) {
+      throw HEAP_FULL;
+    }
+  }
+
+  /** Refuses the rest of a script that has gone well beyond what the data may take. */
+  public void requireReserve() {
+    if (memory.used() > heapBytes + heapBytes / 16) {
       throw HEAP_FULL;
     }
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Encoder;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.server.HeapRoom;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,6 +55,11 @@ public final class Propagator {
       }
     }
     return false;
+  }
+
+  /** Whether the running command's effects are as many as can be passed on in one piece. */
+  public boolean isFull() {
+    return !HeapRoom.carries(pending.length());
   }
 
   /** Adds an effect of the command that is running. */
@@ -119,6 +125,7 @@ public final class Propagator {
     }
     Encoder out = pending;
     if (effects > 1) {
+      wrapped.reserve(MULTI.length + pending.length() + EXEC.length);
       wrapped.raw(MULTI, 0, MULTI.length);
       wrapped.raw(pending.array(), 0, pending.length());
       wrapped.raw(EXEC, 0, EXEC.length);

@@ -31,6 +31,7 @@ public final class Transactions {
       throw CommandError.of("ERR MULTI calls can not be nested");
     }
     session.queue = new ArrayList<>();
+    session.queuedBytes = 0;
   }
 
   /** Forgets queue and watched keys. */

@@ -1,5 +1,7 @@
 package io.sentinelha.server.lua;
 
+import io.sentinelha.resp.server.HeapRoom;
+
 /** Makes a script fail before it fills the heap, which would end the server. */
 public final class Heap {
 
@@ -24,20 +26,9 @@ public final class Heap {
     to.append(more);
   }
 
-  /** The two limits differ so that a collection is not followed by the next at once. */
   static void check(long bytes) {
-    boolean isRefused = bytes > LARGEST_BYTES;
-    if (!isRefused && shareWith(bytes) > 0.9) {
-      System.gc();
-      isRefused = shareWith(bytes) > 0.85;
-    }
-    if (isRefused) {
+    if (bytes > LARGEST_BYTES || !HeapRoom.has(bytes)) {
       throw new LuaError("not enough memory", 0);
     }
-  }
-
-  private static double shareWith(long bytes) {
-    Runtime runtime = Runtime.getRuntime();
-    return (double) (runtime.totalMemory() - runtime.freeMemory() + bytes) / runtime.maxMemory();
   }
 }

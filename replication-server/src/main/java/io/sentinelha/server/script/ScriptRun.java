@@ -118,6 +118,20 @@ final class ScriptRun {
       throw denial;
     }
     checkWrite(command, args);
+    if (!LinkRole.repeats(call.client())) {
+      checkHeap(command);
+    }
+  }
+
+  /** An error in the middle of a script is better than the end of the process. */
+  private void checkHeap(Command command) {
+    if (command.has(CommandFlag.DENYOOM)) {
+      engine.eviction().requireReserve();
+    }
+    boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
+    if (adds && engine.propagator().isFull()) {
+      throw CommandError.TOO_MUCH_AT_ONCE;
+    }
   }
 
   /** Once a script has written, it is not stopped half-way for want of memory or replicas. */

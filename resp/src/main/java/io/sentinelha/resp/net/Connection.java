@@ -12,10 +12,12 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderException;
 import io.sentinelha.resp.Buffers;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.ProtocolException;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.RequestReader;
 import io.sentinelha.resp.server.Client;
+import io.sentinelha.resp.server.HeapRoom;
 import io.sentinelha.resp.server.loop.Feed;
 import io.sentinelha.resp.server.loop.Transport;
 import java.io.IOException;
@@ -129,6 +131,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     server.server().updateTime();
     from.sent(server.server().now());
     int before = leftover.length();
+    if (before > 0 && !HeapRoom.carries(Math.max(before, reader.wanted()))) {
+      refuseForRoom(from);
+      return;
+    }
     if (before > length) { // To move it again with every little that comes would take too long.
       leftover.append(in, length, reader.wanted(), buffers());
       if (leftover.length()
@@ -150,6 +156,22 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     if (rest < end) {
       leftover.take(shared, rest, end, Math.min(reader.wanted(), NetServer.INBOX), buffers());
     }
+  }
+
+  private void refuseForRoom(Client from) {
+    leftover.clear(buffers());
+    if (from.isClosing()) {
+      return;
+    }
+    log.warn("client {} is cut off: {}", remote(), CommandError.TOO_MUCH_AT_ONCE.text());
+    if (from.isHeldUp()) { // An error would be taken for the reply that it waits for.
+      channel.config().setAutoRead(false);
+      server.end(this);
+    } else {
+      from.reply().error(CommandError.TOO_MUCH_AT_ONCE.bytes());
+      wake();
+    }
+    from.closeAfterReply();
   }
 
   private void runLeftover(Client from) {

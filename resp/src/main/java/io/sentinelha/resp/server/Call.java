@@ -72,4 +72,9 @@ public class Call {
   final boolean isLeftOpen() {
     return leftOpen;
   }
+
+  /** Whether this run goes on with one that was blocked. */
+  protected boolean hasWaited() {
+    return false;
+  }
 }

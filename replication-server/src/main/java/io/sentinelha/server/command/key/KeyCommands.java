@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -143,6 +144,9 @@ public final class KeyCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
+    if (Items.memory(item) > 1 << 20 && !LinkRole.repeats(call.client())) {
+      call.engine().eviction().requireHeap(Items.memory(item));
+    }
     Object twin = Items.withKey(item, args.slice(2), Items.expireAt(item));
     if (twin instanceof Entry entry) {
       twin = new Entry(name, entry.value().copy(), entry.expireAt());
@@ -205,9 +209,11 @@ public final class KeyCommands implements CommandFamily {
     }
     call.engine().keys().clear(which);
     if (which.size() == call.engine().databases().size()) {
+      call.changedBeforeSave();
       call.engine().flushedAll();
+    } else {
+      call.changed();
     }
-    call.changed();
     call.reply().ok();
   }
 
