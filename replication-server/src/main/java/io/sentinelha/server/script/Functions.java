@@ -2,6 +2,7 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.keyspace.Libraries;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,6 +21,11 @@ import org.slf4j.LoggerFactory;
 final class Functions {
 
   private static final Logger log = LoggerFactory.getLogger(Functions.class);
+
+  private static final Duration LONGEST_LOAD = Duration.ofMillis(500);
+
+  /** What was loaded in time once may take longer here, or on a busy machine. */
+  private static final Duration LONGEST_RELOAD = Duration.ofSeconds(10);
 
   private final Libraries sources;
   private final Runner runner;
@@ -47,7 +53,7 @@ final class Functions {
   void check(List<byte[]> added, boolean replacesAll) {
     Map<String, Library> fresh = new LinkedHashMap<>();
     added.stream()
-        .map(source -> new Library(source, runner))
+        .map(source -> new Library(source, runner, LONGEST_LOAD))
         .forEach(library -> fresh.put(library.name, library));
     Set<String> taken = new HashSet<>();
     for (Library library : fresh.values()) {
@@ -77,7 +83,7 @@ final class Functions {
         Library library =
             known != null && Arrays.equals(known.source, source)
                 ? known
-                : new Library(source, runner);
+                : new Library(source, runner, LONGEST_RELOAD);
         compiled.put(library.name, library);
         members.putAll(library.members);
       } catch (CommandError e) {

@@ -10,6 +10,7 @@ import io.sentinelha.server.lua.LuaFunction;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
 import io.sentinelha.server.lua.library.Given;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A library of functions, compiled and run once so that it has registered them. */
@@ -26,7 +26,6 @@ final class Library {
 
   static final String CHUNK = "user_function";
 
-  private static final long LONGEST_LOAD_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final String NAME_RULE =
       "Library names can only contain letters, numbers, or underscores(_)"
           + " and must be at least one character long";
@@ -47,14 +46,14 @@ final class Library {
   private OptionalLong loadEndsNanos = OptionalLong.empty();
 
   /** Throws a {@link CommandError} that says what is wrong with the source. */
-  Library(byte[] source, Runner runner) {
+  Library(byte[] source, Runner runner, Duration patience) {
     String text = new String(source, ISO_8859_1);
     this.name = nameOf(text);
     this.source = source;
     this.runner = runner;
     this.lua = RedisApi.world(runner, this::watch);
     try {
-      load(lua.compile(Sources.withoutShebang(text), CHUNK));
+      load(lua.compile(Sources.withoutShebang(text), CHUNK), patience);
     } catch (LuaError e) {
       throw CommandError.latin("ERR Error compiling function: " + e.getMessage());
     }
@@ -90,7 +89,7 @@ final class Library {
    * Meanwhile it sees no global but a small {@code redis}: a Redis that follows must be able to
    * load it.
    */
-  private void load(LuaFunction chunk) {
+  private void load(LuaFunction chunk, Duration patience) {
     Map<String, Object> hidden = new LinkedHashMap<>();
     lua.globals().keys().forEach(key -> hidden.put((String) key, lua.globals().get(key)));
     hidden.keySet().forEach(key -> lua.globals().force(key, Values.NIL));
@@ -98,7 +97,7 @@ final class Library {
     Given.define(redis, "register_function", this::register);
     RedisApi.seal(redis);
     lua.globals().force("redis", redis);
-    loadEndsNanos = OptionalLong.of(System.nanoTime() + LONGEST_LOAD_NANOS);
+    loadEndsNanos = OptionalLong.of(System.nanoTime() + patience.toNanos());
     try {
       lua.apply(chunk);
     } catch (LuaError e) {
@@ -137,7 +136,11 @@ final class Library {
     return Values.several();
   }
 
-  private void add(LuaTable named) {
+  private void add(LuaTable given) {
+    LuaTable named = new LuaTable();
+    given
+        .keys()
+        .forEach(key -> named.set(Values.show(key).toLowerCase(Locale.ROOT), given.get(key)));
     require(
         named.keys().stream().allMatch(key -> ARGUMENTS.contains(Values.show(key))),
         "unknown argument given to redis.register_function");

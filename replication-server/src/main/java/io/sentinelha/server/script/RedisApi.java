@@ -41,7 +41,7 @@ final class RedisApi {
   /** A world with all libraries, in which no global can be changed or made. */
   static Lua world(Runner runner, Runnable watchdog) {
     Lua lua = new Lua(watchdog);
-    BaseLibrary.install(lua);
+    BaseLibrary.install(lua, runner.dice);
     seal(lua.globals().set("redis", new RedisApi(runner).table()));
     return lua;
   }

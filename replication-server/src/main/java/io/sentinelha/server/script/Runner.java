@@ -14,6 +14,7 @@ import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
+import io.sentinelha.server.lua.library.Dice;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ final class Runner {
   private static final class Killed extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
+
+  final Dice dice = new Dice();
 
   private final Engine engine;
   private final LongSetting threshold =

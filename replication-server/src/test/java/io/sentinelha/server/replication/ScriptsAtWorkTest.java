@@ -117,4 +117,17 @@ final class ScriptsAtWorkTest {
       assertThat(caller.receive()).startsWith("-READONLY");
     }
   }
+
+  @Test
+  void aLibraryThatIsLoadedAgainDrawsOtherNumbers() throws Exception {
+    String library =
+        "#!lua name=dice\nredis.register_function{Function_Name = 'draw',"
+            + " callback = function() return math.random(1e9) end}";
+    try (Node ours = Node.ours(folder)) {
+      ours.call("FUNCTION", "LOAD", library);
+      String first = ours.line("FCALL draw 0");
+      ours.call("FUNCTION", "LOAD", "REPLACE", library);
+      assertThat(ours.line("FCALL draw 0")).startsWith(":").isNotEqualTo(first);
+    }
+  }
 }

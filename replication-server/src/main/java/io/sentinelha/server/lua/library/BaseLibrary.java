@@ -22,7 +22,7 @@ public final class BaseLibrary {
     this.lua = lua;
   }
 
-  public static void install(Lua lua) {
+  public static void install(Lua lua, Dice dice) {
     LuaTable globals = lua.globals();
     LuaTable strings = StringLibrary.of(lua);
     lua.stringMetatable().set("__index", strings).freeze();
@@ -31,7 +31,7 @@ public final class BaseLibrary {
         .set("_VERSION", "Lua 5.1")
         .set("string", strings)
         .set("table", TableLibrary.of(lua))
-        .set("math", MathLibrary.math())
+        .set("math", MathLibrary.math(dice))
         .set("bit", MathLibrary.bit())
         .set("struct", Struct.library())
         .set("cjson", JsonLibrary.of(lua))
@@ -60,8 +60,7 @@ public final class BaseLibrary {
                 ? a.from(1)
                 : raise(a.has(2) ? a.text(2) : "assertion failed!", 1));
     define(globals, "pcall", a -> attempt(a.any(1), a.from(2), BaseLibrary::messageOf));
-    define(
-        globals, "xpcall", a -> attempt(a.get(1), several(), error -> lua.apply(a.any(2), error)));
+    define(globals, "xpcall", a -> attempt(a.get(1), several(), error -> handle(a.any(2), error)));
     define(globals, "loadstring", this::load);
     // Java collects; scripts that ask for it go on.
     define(globals, "collectgarbage", a -> 0.0);
@@ -83,6 +82,14 @@ public final class BaseLibrary {
 
   private static Object raise(Object value, int level) {
     throw new LuaError(value, level);
+  }
+
+  private Object handle(Object handler, Object error) {
+    try {
+      return lua.apply(handler, error);
+    } catch (LuaError e) {
+      return "error in error handling";
+    }
   }
 
   private Object[] attempt(Object function, Object[] arguments, UnaryOperator<Object> handler) {

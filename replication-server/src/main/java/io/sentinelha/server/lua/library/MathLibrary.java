@@ -3,7 +3,6 @@ package io.sentinelha.server.lua.library;
 import static io.sentinelha.server.lua.Values.several;
 import static io.sentinelha.server.lua.library.Given.define;
 
-import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaTable;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
@@ -14,12 +13,9 @@ import java.util.stream.IntStream;
 /** The libraries {@code math} and {@code bit}. */
 final class MathLibrary {
 
-  /** POSIX's rand48, so that a seed gives the numbers that it gives in Redis. */
-  private long random = 0x1234ABCD330EL;
-
   private MathLibrary() {}
 
-  static LuaTable math() {
+  static LuaTable math(Dice dice) {
     LuaTable math = LuaTable.of("pi", Math.PI).set("huge", Double.POSITIVE_INFINITY);
     unary(
         math,
@@ -71,7 +67,7 @@ final class MathLibrary {
     define(math, "frexp", a -> mantissaAndExponent(a.number(1)));
     define(math, "min", a -> fold(a, (least, next) -> next < least ? next : least));
     define(math, "max", a -> fold(a, (most, next) -> next > most ? next : most));
-    MathLibrary dice = new MathLibrary();
+
     define(math, "random", dice::draw);
     define(math, "randomseed", dice::seed);
     return math.set("mod", math.get("fmod"));
@@ -145,25 +141,5 @@ final class MathLibrary {
     int exponent =
         x == 0 || !Double.isFinite(x) ? 0 : Math.getExponent(Math.scalb(x, shift)) + 1 - shift;
     return several(Math.scalb(x, -exponent), (double) exponent);
-  }
-
-  private Object seed(Given a) {
-    random = ((long) a.number(1) << 16) | 0x330E;
-    return several();
-  }
-
-  private Object draw(Given a) {
-    random = (random * 0x5DEECE66DL + 11) & ((1L << 48) - 1);
-    double share = (double) ((random >>> 17) % Integer.MAX_VALUE) / Integer.MAX_VALUE;
-    if (a.count() == 0) {
-      return share;
-    }
-    if (a.count() > 2) {
-      throw new LuaError("wrong number of arguments");
-    }
-    int least = a.count() == 2 ? a.integer(1) : 1;
-    int most = a.integer(a.count());
-    a.require(least <= most, a.count(), "interval is empty");
-    return Math.floor(share * (1.0 + most - least)) + least;
   }
 }
