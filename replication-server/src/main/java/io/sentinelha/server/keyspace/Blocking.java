@@ -157,6 +157,7 @@ public final class Blocking {
       wait.onTimeout().accept(client.reply());
     } else {
       client.reply().error(error);
+      wait.command().stats().ranOn(0, true);
       server.stats().error(client.reply().lastError());
     }
     goOn(client);

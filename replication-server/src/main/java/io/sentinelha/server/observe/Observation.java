@@ -26,7 +26,7 @@ public final class Observation {
         .onChange(() -> server.dispatcher().tracksLatency(latencyTracking.value()));
     server.dispatcher().tracksLatency(latencyTracking.value());
     monitors = new Monitors(server);
-    slowLog = new SlowLog(server, isInScript, registry);
+    slowLog = new SlowLog(server, registry);
     latency = new LatencyMonitor(server, registry);
     server.dispatcher().add(slowLog);
     server.dispatcher().add(latency);

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 /** SLOWLOG: the last commands that took long. */
 public final class SlowLog implements SlowObserver {
@@ -35,16 +34,16 @@ public final class SlowLog implements SlowObserver {
       long id, long seconds, long micros, List<byte[]> arguments, String client, String name) {}
 
   private final CommandServer server;
-  private final BooleanSupplier isInScript;
+
   private final Redaction redaction;
   private final LongSetting slowerThan;
   private final LongSetting most;
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long nextId;
 
-  SlowLog(CommandServer server, BooleanSupplier isInScript, Registry registry) {
+  SlowLog(CommandServer server, Registry registry) {
     this.server = server;
-    this.isInScript = isInScript;
+
     this.redaction = new Redaction(server.settings());
     slowerThan =
         registry.setting(LongSetting.of("slowlog-log-slower-than", 10_000, -1, Long.MAX_VALUE));
@@ -61,7 +60,7 @@ public final class SlowLog implements SlowObserver {
 
   @Override
   public void slow(Client client, Command command, Args args, long nanos) {
-    if (command.has(CommandFlag.SKIP_SLOWLOG) || isInScript.getAsBoolean()) {
+    if (command.has(CommandFlag.SKIP_SLOWLOG)) {
       return;
     }
     entries.addFirst(

@@ -37,7 +37,11 @@ public final class ClientLine {
     line.append(" obl=0 oll=0");
     line.append(" omem=").append(transport.outputBytes());
     line.append(" tot-mem=")
-        .append((long) transport.queryBytes() + transport.queryFree() + client.reply().capacity());
+        .append(
+            (long) transport.queryBytes()
+                + transport.queryFree()
+                + client.reply().capacity()
+                + transport.outputBytes());
     line.append(" events=").append(transport.outputBytes() > 0 ? "rw" : "r");
     line.append(" cmd=").append(last == null ? "NULL" : last.fullName());
     line.append(" user=").append(client.user());

@@ -181,8 +181,7 @@ public class Dispatcher {
     if (failed && isOwnError) {
       server.stats().error(reply.lastError());
     }
-    command.stats().ran(nanos, failed && (isOwnError || command.isScript()), tracksLatency);
-    server.stats().commands++;
+    count(running, nanos, failed && (isOwnError || command.isScript()));
     client.ran(command, server.now());
     if (nanos >= slowNanos) {
       slow(client, command, args, nanos);
@@ -192,6 +191,15 @@ public class Dispatcher {
       if (!client.isBlocked() && !running.isLeftOpen()) {
         observer.answered(command, nanos, failed);
       }
+    }
+  }
+
+  private void count(Call call, long nanos, boolean failed) {
+    if (call.hasWaited()) {
+      call.command().stats().ranOn(nanos, failed);
+    } else {
+      call.command().stats().ran(nanos, failed, tracksLatency);
+      server.stats().commands++;
     }
   }
 

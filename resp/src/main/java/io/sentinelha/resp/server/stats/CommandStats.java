@@ -29,6 +29,14 @@ public final class CommandStats {
     }
   }
 
+  /** A run that was counted when it began to wait has gone on. */
+  public void ranOn(long tookNanos, boolean withError) {
+    nanos += tookNanos;
+    if (withError) {
+      failed++;
+    }
+  }
+
   public void reject() {
     rejected++;
   }
