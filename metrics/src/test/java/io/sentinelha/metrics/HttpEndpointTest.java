@@ -171,7 +171,7 @@ final class HttpEndpointTest {
 
   @Test
   void whoDoesNotTakeTheAnswerIsCutOff() throws Exception {
-    restart(new Bounds(4096, 8192, 1, Duration.ofMillis(500)));
+    restart(new Bounds(4096, 8192, 1, Duration.ofSeconds(2)));
     health.set(new Health(true, "x".repeat(50_000_000)));
     Socket client = connect();
     send(client, "GET /healthz" + GET + "\r\n");

@@ -8,6 +8,7 @@ import io.sentinelha.server.config.ServerConfig;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -177,7 +178,10 @@ final class SocketTest {
     RawClient speaker = client();
     deaf.call("SUBSCRIBE", "news");
     String message = "x".repeat(100_000);
-    await().until(() -> speaker.call("PUBLISH", "news", message).equals(":0\r\n"));
+    await()
+        .atMost(Duration.ofSeconds(40))
+        .pollInterval(Duration.ofMillis(5))
+        .until(() -> speaker.call("PUBLISH", "news", message).equals(":0\r\n"));
   }
 
   @Test

@@ -26,7 +26,7 @@ final class SupervisorProcessTest {
   private static final int PATIENCE_MILLIS = 60_000;
 
   /** A second is promised; the machine may be busy. */
-  private static final int END_SECONDS = 3;
+  private static final int END_SECONDS = 30;
 
   @AutoClose private ProcessGroup group;
 

@@ -105,7 +105,7 @@ final class FakeMaster implements AutoCloseable {
       }
       return true;
     } catch (IOException e) {
-      return true;
+      return !(e instanceof SocketTimeoutException);
     }
   }
 

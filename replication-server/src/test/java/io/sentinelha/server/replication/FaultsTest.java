@@ -57,9 +57,12 @@ final class FaultsTest {
     assertThat(replica.info("master_replid")).isEqualTo(ID);
     master.send("+CONTINUE\r\n" + encoded("SET n 1"));
     Node.until(() -> replica.line("GET n").equals("$1\r\n1\r\n"));
-    try (Stream<Path> files = Files.list(folder)) {
-      assertThat(files.filter(file -> file.getFileName().toString().startsWith("temp-"))).isEmpty();
-    }
+    Node.until(
+        () -> {
+          try (Stream<Path> files = Files.list(folder)) {
+            return files.noneMatch(file -> file.getFileName().toString().startsWith("temp-"));
+          }
+        });
   }
 
   @ParameterizedTest

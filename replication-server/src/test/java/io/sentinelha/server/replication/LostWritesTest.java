@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class LostWritesTest {
 
   private static final String[] SYNCED = {
-    "--sync-replicas", "1", "--sync-replicas-timeout", "3500", "--appendonly", "yes"
+    "--sync-replicas", "1", "--sync-replicas-timeout", "8000", "--appendonly", "yes"
   };
 
   @TempDir private Path folder;

@@ -43,6 +43,8 @@ final class TestServer implements AutoCloseable {
                 folder.toString(),
                 "--enable-debug-command",
                 "yes",
+                "--repl-ping-replica-period",
+                "3600",
                 "--repl-diskless-sync-delay",
                 "0"));
     words.addAll(List.of(directives));

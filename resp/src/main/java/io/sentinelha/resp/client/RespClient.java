@@ -28,6 +28,10 @@ public final class RespClient implements AutoCloseable {
 
   public final int port;
   private final Socket socket;
+
+  /** Who is patient with the connection is so with replies. */
+  private int callMillis = 2_000;
+
   private final InputStream in;
   private final ByteBuf buffer = Unpooled.buffer(CHUNK);
   private final RespReader reader = new RespReader(ReplyLimits.DEFAULT);
@@ -39,6 +43,7 @@ public final class RespClient implements AutoCloseable {
 
   public RespClient(String host, int port, int connectMillis) throws IOException {
     this(connect(host, port, connectMillis));
+    callMillis = Math.max(callMillis, connectMillis);
   }
 
   /** Takes over a connected socket, which may be encrypted. */
@@ -124,7 +129,7 @@ public final class RespClient implements AutoCloseable {
 
   public RespValue call(String... words) throws IOException {
     send(words);
-    return receive(2_000);
+    return receive(callMillis);
   }
 
   /** A reply that is a list or a map of strings, as a map. */

@@ -7,6 +7,8 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.logs.Logs;
 import io.sentinelha.resp.server.Deferred;
 import io.sentinelha.resp.server.OpenReply;
+import java.io.UncheckedIOException;
+import java.net.SocketException;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -220,7 +222,12 @@ final class ConnectionTest {
     try (TestServer small = new TestServer(Map.of("client-query-buffer-limit", "1mb"));
         TestClient client = small.client()) {
       client.send("*3\r\n$4\r\necho\r\n$900000\r\n" + "x".repeat(900_000) + "\r\n");
-      client.send("$900000\r\n" + "x".repeat(400_000)).expectEnd();
+      try {
+        client.send("$900000\r\n" + "x".repeat(400_000));
+      } catch (UncheckedIOException e) {
+        assertThat(e).hasCauseInstanceOf(SocketException.class); // It has hung up already.
+      }
+      client.expectEnd();
     }
   }
 }

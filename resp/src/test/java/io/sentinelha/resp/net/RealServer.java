@@ -32,11 +32,6 @@ public final class RealServer implements AutoCloseable {
     this.address = address;
   }
 
-  /** A sentinel that watches nothing. */
-  public static RealServer sentinel(Path folder, String... directives) throws IOException {
-    return start(folder, true, directives);
-  }
-
   /** A data server without persistence. */
   public static RealServer data(Path folder, String... directives) throws IOException {
     return start(folder, false, directives);

@@ -121,22 +121,6 @@ public final class TestClient implements AutoCloseable {
         .toString();
   }
 
-  /** Reads until these bytes came or the connection ended, and tells all that came. */
-  public String takeUntil(String end) {
-    int searched = 0;
-    while (true) {
-      String all = received.toString(ISO_8859_1);
-      int found = all.indexOf(end, searched);
-      if (found >= 0) {
-        return take(found + end.length());
-      }
-      searched = Math.max(0, all.length() - end.length());
-      if (receive() < 0) {
-        return take(all.length()) + "<end>";
-      }
-    }
-  }
-
   /** Reads to the end of the connection, and finds nothing before. */
   public void expectEnd() {
     assertThat(take(1)).isEmpty();

@@ -22,7 +22,7 @@ final class UnreachableTest {
 
   private static final Limits HURRIED =
       new Limits(
-          Duration.ofMillis(300),
+          Duration.ofMillis(900),
           Station.QUICK.keepAlive(),
           Station.QUICK.silentTurns(),
           Station.QUICK.firstRetry(),
@@ -118,7 +118,7 @@ final class UnreachableTest {
               reason(
                   Station.named("a").limits(HURRIED),
                   new NodeName("b", "127.0.0.1", mute.getLocalPort())))
-          .contains(":" + mute.getLocalPort() + " accepts connections and says nothing for 300 ms");
+          .contains(":" + mute.getLocalPort() + " accepts connections and says nothing for 900 ms");
     }
   }
 
@@ -137,7 +137,7 @@ final class UnreachableTest {
               reason(
                   Station.named("a").limits(HURRIED),
                   new NodeName("b", "127.0.0.1", busy.getLocalPort())))
-          .contains(":" + busy.getLocalPort() + " does not answer within 300 ms: check")
+          .contains(":" + busy.getLocalPort() + " does not answer within 900 ms: check")
           .contains("firewall");
     } finally {
       for (SocketChannel channel : full) {

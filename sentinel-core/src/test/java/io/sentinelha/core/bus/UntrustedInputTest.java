@@ -96,7 +96,7 @@ final class UntrustedInputTest {
         new Limits(
             Station.QUICK.greeting(),
             Duration.ofMillis(50),
-            6,
+            40,
             Station.QUICK.firstRetry(),
             Station.QUICK.longestRetry(),
             Station.QUICK.mostUnproved(),

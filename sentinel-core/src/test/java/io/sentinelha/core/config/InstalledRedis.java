@@ -31,7 +31,8 @@ final class InstalledRedis {
               .redirectErrorStream(true)
               .redirectOutput(folder.resolve("data.log").toFile())
               .start();
-      while (server.isAlive() && !Files.exists(socket)) {
+      while (server.isAlive()
+          && !Files.readString(folder.resolve("data.log")).contains("eady to accept")) {
         Thread.sleep(5);
       }
       return ask(socket);

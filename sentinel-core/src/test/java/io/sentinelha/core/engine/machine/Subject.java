@@ -143,11 +143,6 @@ public final class Subject {
         .findFirst();
   }
 
-  /** The last request's id. */
-  public long lastRequest() {
-    return lastRequest;
-  }
-
   /** Asks for a vote as a peer does. */
   public Optional<Reply> askVote(long epoch, String candidate) {
     return ask(id -> new Event.IsDownAsked(id, PRIMARY.host(), PRIMARY.port(), epoch, candidate));

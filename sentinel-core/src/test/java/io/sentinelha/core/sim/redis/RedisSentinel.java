@@ -153,11 +153,6 @@ public final class RedisSentinel extends Member {
     return Optional.ofNullable(masters.get(primaryName)).orElseThrow();
   }
 
-  /** SENTINEL FAILOVER: without agreement and without votes. */
-  public void forceFailover(String primaryName) {
-    new Leading(this, master(primaryName)).start(true);
-  }
-
   // Saying and saving.
 
   void say(String event, String details) {
