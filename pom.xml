@@ -231,6 +231,8 @@
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
               <arg>-parameters</arg>
+              <!-- Otherwise each "+" of strings makes classes when it first runs, while clients wait. -->
+              <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -67,9 +67,24 @@ final class Training {
             client.receive(PATIENCE_MILLIS);
           }
         }
+        followAnother(group, trainee);
         requireSuccess(trainee, trainee.terminate(PATIENCE_SECONDS));
       }
     }
+  }
+
+  /** Writers wait for those who only hear of a switchover, too. */
+  private static void followAnother(JvmGroup group, ServerProcess trainee) throws IOException {
+    try (RespClient other = new RespClient(group.supervisors().get(0).port(), PATIENCE_MILLIS)) {
+      Await.until(
+          "another supervisor leads a switchover",
+          PATIENCE_MILLIS,
+          () -> RespClient.text(other.call("SENTINEL", "SWITCHOVER", JvmGroup.NAME)).equals("OK"));
+    }
+    Await.until(
+        "the supervisor hears of it",
+        PATIENCE_MILLIS,
+        () -> !trainee.isAlive() || trainee.output().contains("+config-update-from"));
   }
 
   private void server() throws IOException, InterruptedException {
