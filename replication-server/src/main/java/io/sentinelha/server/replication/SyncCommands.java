@@ -98,7 +98,11 @@ final class SyncCommands {
     } catch (NumberFormatException e) {
       throw CommandError.NOT_AN_INTEGER;
     }
-    if (!history.has(claim.substring(0, colon), offset)) {
+    // Only one history before ours is known by name; offsets go on through all restarts.
+    boolean isFromBefore = offset < history.secondOffset();
+    if (!history.has(claim.substring(0, colon), offset)
+        && !isFromBefore
+        && !synced.isEstablished()) {
       synced.isOutdated();
       throw CommandError.of(
           LostWrites.CODE + " This master came back without writes that the replica has");

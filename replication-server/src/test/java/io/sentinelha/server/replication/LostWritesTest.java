@@ -81,4 +81,15 @@ final class LostWritesTest {
     assertThat(replica.info("master_lost_writes")).isEmpty();
     assertThat(replica.line("GET k")).isEqualTo("$1\r\nx\r\n");
   }
+
+  @Test
+  void aReplicaThatMissedTwoRestartsHasNothingThatWasLost() throws Exception {
+    String claim = replica.info("master_replid") + ":" + replica.info("master_repl_offset");
+    for (int i = 0; i < 2; i++) {
+      restart("one");
+      Node.until(() -> master.line("SET k w").equals("+OK\r\n"));
+    }
+    assertThat(master.line("REPLCONF history " + claim)).isEqualTo("+OK\r\n");
+    assertThat(master.line("REPLCONF history " + claim + "000")).startsWith("-LOSTWRITES");
+  }
 }

@@ -39,6 +39,9 @@ public final class SyncedWrites implements ReplyGate {
 
   private static final long WOKEN_MILLIS = 1500;
 
+  /** After so long, what was confirmed since counts for more than what a latecomer has kept. */
+  private static final long ESTABLISHED_MILLIS = 60_000;
+
   private final Engine engine;
   private final ReplicationSettings settings;
   private final Replicas replicas;
@@ -55,6 +58,9 @@ public final class SyncedWrites implements ReplyGate {
 
   /** Whether the server has been started, and clients are served. */
   private boolean isReady;
+
+  /** When this master first told a client that replicas have its write. */
+  private long firstConfirmedMillis = Long.MAX_VALUE;
 
   /** Before this nothing counts as confirmed. */
   private long trustsFromMillis;
@@ -112,6 +118,11 @@ public final class SyncedWrites implements ReplyGate {
     }
   }
 
+  /** Whether clients have relied on this master's data for long. */
+  public boolean isEstablished() {
+    return engine.now() - firstConfirmedMillis >= ESTABLISHED_MILLIS;
+  }
+
   /** A replica has writes that we do not have. Another will take our place, or follow us again. */
   public void isOutdated() {
     trustsFromMillis = engine.now() + OUTDATED_MILLIS;
@@ -119,6 +130,7 @@ public final class SyncedWrites implements ReplyGate {
 
   /** We are a master from here on, or a replica: what was counted belongs to another history. */
   public void changedRole() {
+    firstConfirmedMillis = Long.MAX_VALUE;
     counts = false;
     confirmed = 0;
   }
@@ -212,6 +224,7 @@ public final class SyncedWrites implements ReplyGate {
     long upTo = wanted == 0 ? Long.MAX_VALUE : confirmed;
     for (HeldReplies.Held next = waiting.peek(); next != null; next = waiting.peek()) {
       if (next.offset <= upTo && !lost) {
+        firstConfirmedMillis = Math.min(firstConfirmedMillis, engine.now());
         settle(next, HeldReplies.CONFIRMED);
       } else if (lost || next.deadlineMillis <= engine.now()) {
         settle(next, unconfirmed(wanted));
