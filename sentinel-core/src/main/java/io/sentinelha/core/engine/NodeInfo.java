@@ -28,6 +28,7 @@ import java.util.OptionalLong;
  * @param isOurKind whether a supervisor says so, and not Redis Sentinel
  * @param abstains whether a supervisor says that it cannot vote at present
  * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
+ * @param isLongUp whether it was started {@link #SETTLED_MILLIS} ago or earlier
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
@@ -53,7 +54,11 @@ public record NodeInfo(
     @Since(2) OptionalLong keys,
     @Since(2) boolean isOurKind,
     @Since(2) boolean abstains,
-    @Since(2) long fencedIn) {
+    @Since(2) long fencedIn,
+    @Since(2) boolean isLongUp) {
+
+  /** So long after its start, what a primary took since counts for more than what it lost. */
+  public static final long SETTLED_MILLIS = 60_000;
 
   private static final String KEYSPACE = "# Keyspace";
 
@@ -84,7 +89,8 @@ public record NodeInfo(
         keys,
         isOurKind,
         abstains,
-        fencedIn);
+        fencedIn,
+        isLongUp);
   }
 
   /** Reads the text of an INFO reply; lines that make no sense are passed over. */
@@ -113,6 +119,7 @@ public record NodeInfo(
     private boolean isOurKind;
     private boolean abstains;
     private long fencedIn;
+    private boolean isLongUp;
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
     private Optional<String> replId2 = Optional.empty();
@@ -139,6 +146,7 @@ public record NodeInfo(
         case "master_repl_offset" -> offset = number(value);
         case "second_repl_offset" -> secondOffset = number(value);
         case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
+        case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
         case "loading" -> isLoading = value.equals("1");
         case "sentinelha_version" -> isOurKind = true;
         case "sentinelha_votes" -> abstains = value.equals("0");
@@ -260,7 +268,8 @@ public record NodeInfo(
           keys,
           isOurKind,
           abstains,
-          fencedIn);
+          fencedIn,
+          isLongUp);
     }
   }
 }

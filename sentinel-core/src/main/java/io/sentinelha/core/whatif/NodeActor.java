@@ -100,7 +100,8 @@ final class NodeActor implements Actor {
         node.keys(),
         false,
         false,
-        0);
+        0,
+        false);
   }
 
   @Override
@@ -181,7 +182,8 @@ final class NodeActor implements Actor {
         info.keys(),
         false,
         false,
-        info.fencedIn());
+        info.fencedIn(),
+        info.isLongUp());
   }
 
   private static Optional<Long> known(OptionalLong offset) {

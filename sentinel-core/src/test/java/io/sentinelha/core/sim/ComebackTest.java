@@ -107,4 +107,25 @@ final class ComebackTest {
     assertThat(world.data(1).isPrimary()).isTrue();
     assertThat(world.data(2).data().writes()).isGreaterThan(written);
   }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void afterAPowerCutAPrimaryOfEarlierDaysIsNotPreferred(long seed) {
+    World world = World.of(seed, 3, 2, SETTINGS.withFailoverTimeoutMillis(10_000));
+    world.data(2).setPriority(1);
+    world.addClient(PRIMARY, true, 100);
+    world.run(15_000);
+    world.data(1).kill();
+    world.run(30_000);
+    world.supervisors().forEach(Supervisor::kill);
+    world.data(2).kill();
+    world.data(3).kill();
+
+    world.data(1).restart();
+    world.data(3).restart();
+    world.supervisors().forEach(Supervisor::restart);
+    world.run(40_000);
+
+    assertThat(world.allName(world.data(3))).isTrue();
+  }
 }

@@ -33,6 +33,7 @@ public final class DataServer extends Host {
   final List<Client> clients = new ArrayList<>();
   private String runId;
   private boolean wasRestarted;
+  private long startedAt;
   private boolean lacksData;
   private final Set<String> forgottenStreams = new HashSet<>();
   private Optional<Endpoint> follows;
@@ -152,6 +153,7 @@ public final class DataServer extends Host {
     world.journal.note(this, "has " + with);
     runId = world.newId();
     wasRestarted = true;
+    startedAt = world.scheduler.now();
     lacksData = with != Start.DATA && isPrimary();
     if (with != Start.DATA) {
       forgottenStreams.add(data.history().id());
@@ -450,6 +452,7 @@ public final class DataServer extends Host {
         OptionalLong.of(data.writes()),
         false,
         false,
-        isFenced ? fencedIn : 0);
+        isFenced ? fencedIn : 0,
+        world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS);
   }
 }

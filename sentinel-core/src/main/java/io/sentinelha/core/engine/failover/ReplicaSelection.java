@@ -317,6 +317,9 @@ public final class ReplicaSelection {
   private static int doubtOfLineage(DataNode replica, Circumstances c) {
     Optional<Kinship> kinship = kinship(replica, c);
     if (kinship.isEmpty()) {
+      if (isLeftBehind(replica)) {
+        return 4;
+      }
       // Nothing to compare with: only the links speak.
       return wasNeverSynced(replica) && !(c.offsetFirst && hasAllOfALinkedOne(replica)) ? 3 : 0;
     }
@@ -325,6 +328,16 @@ public final class ReplicaSelection {
       case PRIOR -> 2;
       case FOREIGN -> 3;
     };
+  }
+
+  /** Whether it is a primary of earlier days: a replica has more, and did not lead to it. */
+  private static boolean isLeftBehind(DataNode node) {
+    Optional<String> before = node.history.map(History::previousId);
+    return node.reportedRole == Role.PRIMARY
+        && node.primary.replicas().stream()
+            .filter(r -> !r.isDown() && r.reportedRole == Role.REPLICA && r.keys.orElse(0) > 0)
+            .filter(r -> !r.history.map(History::id).equals(before))
+            .anyMatch(r -> r.offset > node.offset || node.keys.equals(OptionalLong.of(0)));
   }
 
   static Optional<Kinship> kinship(DataNode replica, Circumstances c) {

@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
@@ -16,20 +17,20 @@ public final class Comeback {
   /** Fewer keys than one in so many are no data that were read from disk. */
   private static final long LEAST_SHARE = 2;
 
-  /** After so long, what it took since counts for more than what a latecomer has kept. */
-  private static final long SETTLED_MILLIS = 60_000;
-
   private Optional<History> history = Optional.empty();
   private long keys;
 
-  /** Since when the primary serves with what it came back with. */
+  /** Since when the primary serves and has data. */
   private long servingSince = Times.NEVER;
 
   /** The primary was restarted; this is what it had said last. */
-  public void begin(DataNode before) {
+  public void begin(DataNode before, NodeInfo now) {
     servingSince = Times.NEVER;
     if (!before.hasLed) {
       return; // It said that as a replica, and may have been promoted after the restart.
+    }
+    if (now.isLongUp() && !now.isLoading() && now.keys().orElse(0) > 0) {
+      return; // This supervisor was away.
     }
     // Unless it was restarted once more before anybody had copied it.
     Optional<String> stream = before.history.map(History::id);
@@ -43,11 +44,11 @@ public final class Comeback {
 
   /** The node reported. */
   void reported(DataNode node, long now) {
-    if (history.isEmpty() || node.isLoading || node.isDown()) {
+    if (history.isEmpty() || node.isLoading || node.keys.orElse(0) == 0) {
       servingSince = Times.NEVER;
     } else if (servingSince == Times.NEVER) {
       servingSince = now;
-    } else if (now - servingSince >= SETTLED_MILLIS) {
+    } else if (now - servingSince >= NodeInfo.SETTLED_MILLIS) {
       over();
     }
   }

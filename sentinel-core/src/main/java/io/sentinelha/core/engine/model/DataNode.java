@@ -104,6 +104,9 @@ public final class DataNode {
   /** Whether it is reading its data from disk. */
   public boolean isLoading;
 
+  /** Whether its start is long ago. */
+  public boolean isLongUp;
+
   /** Whether it refuses to be told whom to follow. */
   public boolean isInCluster;
 
@@ -287,6 +290,7 @@ public final class DataNode {
     keepsMore = info.keepsMore();
     isIncomplete = info.isIncomplete();
     isLoading = info.isLoading();
+    isLongUp = info.isLongUp();
     lastLoadingAt = isLoading ? now : lastLoadingAt;
     isInCluster = info.isInCluster();
     keys = info.keys().isPresent() ? info.keys() : keys;
@@ -412,6 +416,7 @@ public final class DataNode {
       cutOff.pass(archive);
       comeback.pass(archive);
       refusedPromotion = archive.flag(refusedPromotion);
+      isLongUp = archive.flag(isLongUp);
     }
   }
 

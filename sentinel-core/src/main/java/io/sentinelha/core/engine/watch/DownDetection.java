@@ -163,7 +163,8 @@ public final class DownDetection {
         refused = true;
       }
     }
-    return refused;
+    // A replica that was away may still tell of a refusal of long ago.
+    return refused && !(primary.node().isLongUp && primary.node().keys.orElse(0) > 0);
   }
 
   private static boolean restartTakesTooLong(

@@ -69,7 +69,7 @@ public final class Reports {
                 node.restartedAt =
                     primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER;
                 if (node == primary.node() && !ctx.release.isFirst()) {
-                  node.comeback.begin(node);
+                  node.comeback.begin(node, info);
                 }
                 if (node == primary.node()) {
                   // They know whether it has come back with all its data.

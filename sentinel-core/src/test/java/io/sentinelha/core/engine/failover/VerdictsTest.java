@@ -148,11 +148,15 @@ final class VerdictsTest {
   @Test
   void onlyALinkToThisPrimaryVouchesForDataOfAnotherStream() {
     Consumer<DataNode> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
-    replica(foreign);
-    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
     assertThat(
             reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
         .startsWith(Exclusion.OLDER_DATA.text());
+    replica(foreign);
+    assertThat(verdicts())
+        .as("for the same data of another one, too")
+        .extracting(Verdict::judgement)
+        .contains(Judgement.CHOSEN)
+        .doesNotContain(Judgement.EXCLUDED);
   }
 
   @Test

@@ -130,7 +130,10 @@ public final class Lineage implements Observer {
     return has.isPresent()
         && kept.isPresent()
         && has.get().offset() < kept.get().offset()
-        && (server.wasRestarted() || isPrior || has.get().id().equals(kept.get().id()));
+        && (server.wasRestarted()
+            || (lost.isEmpty() && server.isPrimary())
+            || isPrior
+            || has.get().id().equals(kept.get().id()));
   }
 
   private String words(Supervisor leader, Endpoint address, Optional<History> lost) {
