@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class LuaTable {
 
   private static final int BYTES_PER_FIELD = 64;
+  private static final int LONG_ARRAY = 1 << 16;
 
   /**
    * One key outside the array. A cleared one stays until the table grows, so that next finds it.
@@ -76,12 +77,30 @@ public final class LuaTable {
     int index = index(key);
     if (index >= 1 && index <= size) {
       array[index - 1] = value;
-    } else if (index == size + 1 && value != NIL) {
+    } else if (index == size + 1 && value != NIL && !hasShedArray()) {
       append(value);
     } else {
       setField(normal(key), value);
     }
     return this;
+  }
+
+  /**
+   * The array of a queue is mostly empty. Instead of growing, it gives what is left to the fields.
+   */
+  private boolean hasShedArray() {
+    if (size < array.length
+        || size < LONG_ARRAY
+        || array[0] != NIL
+        || Arrays.stream(array).filter(item -> item != NIL).count() > size / 16) {
+      return false;
+    }
+    for (int i = 0; i < size; i++) {
+      setField(i + 1.0, array[i]);
+    }
+    array = Values.NONE;
+    size = 0;
+    return true;
   }
 
   /** The keys that follow move into the array too. */

@@ -130,4 +130,14 @@ final class ScriptsAtWorkTest {
       assertThat(ours.line("FCALL draw 0")).startsWith(":").isNotEqualTo(first);
     }
   }
+
+  @Test
+  void aTableThatIsUsedAsAQueueKeepsItsItems() throws Exception {
+    String queue =
+        "local q, sum = {1, 2}, 0 for i = 3, 200002 do q[i] = i"
+            + " sum = sum + q[i - 2] q[i - 2] = nil end return sum";
+    try (Node ours = Node.ours(folder)) {
+      assertThat(ours.call("EVAL", queue, "0")).isEqualTo(":20000100000\r\n");
+    }
+  }
 }
