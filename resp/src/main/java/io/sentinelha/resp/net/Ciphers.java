@@ -20,8 +20,8 @@ final class Ciphers {
   private static final Map<String, String> GROUPS =
       Map.ofEntries(
           Map.entry("ALL|DEFAULT|HIGH", ".*"),
-          Map.entry("k?(ECDHE?|EECDH)", "TLS_ECDHE_.*"),
-          Map.entry("k?(DHE?|EDH)", "TLS_DHE_.*"),
+          Map.entry("ECDH|k?(ECDHE|EECDH)", "TLS_ECDHE_.*"),
+          Map.entry("DH|k?(DHE|EDH)", "TLS_DHE_.*"),
           Map.entry("k?RSA", "TLS_RSA_.*"),
           Map.entry("aRSA", ".*_RSA_.*"),
           Map.entry("a?ECDSA", ".*_ECDSA_.*"),
