@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /**
  * Leads a process through what it usually does, while its runtime records a class archive. Each
@@ -23,6 +24,8 @@ final class Training {
 
   private static final int PATIENCE_SECONDS = 180;
   private static final int PATIENCE_MILLIS = 1_000 * PATIENCE_SECONDS;
+
+  private static final int FOLLOWING_MILLIS = 15_000;
 
   private final List<String> java;
   private final Path folder;
@@ -78,13 +81,16 @@ final class Training {
     try (RespClient other = new RespClient(group.supervisors().get(0).port(), PATIENCE_MILLIS)) {
       Await.until(
           "another supervisor leads a switchover",
-          PATIENCE_MILLIS,
+          FOLLOWING_MILLIS,
           () -> RespClient.text(other.call("SENTINEL", "SWITCHOVER", JvmGroup.NAME)).equals("OK"));
+      Await.until(
+          "the supervisor hears of it",
+          FOLLOWING_MILLIS,
+          () -> trainee.output().contains("+config-update-from"));
+    } catch (IllegalStateException e) {
+      LoggerFactory.getLogger("sentinel")
+          .info("The archive is made without a step: {}", e.getMessage());
     }
-    Await.until(
-        "the supervisor hears of it",
-        PATIENCE_MILLIS,
-        () -> !trainee.isAlive() || trainee.output().contains("+config-update-from"));
   }
 
   private void server() throws IOException, InterruptedException {
