@@ -27,6 +27,9 @@ public final class Executor extends Dispatcher implements Execution {
   private static final Set<String> CONTROLS =
       Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
+  /** What stands around an argument on its way to files and replicas, about. */
+  private static final long FRAME_BYTES = 12;
+
   private final Engine engine;
   private @Nullable Call call;
   private @Nullable Client current;
@@ -62,14 +65,19 @@ public final class Executor extends Dispatcher implements Execution {
   protected void accept(Client client, Command command, Args args) {
     DataSession session = DataSession.of(client);
     List<Queued> queue = session.queue;
+    if (queue != null && isExec(command) && !HeapRoom.carries(session.queuedBytes)) {
+      refuse(client, command, CommandError.TOO_MUCH_AT_ONCE); // The heap has filled meanwhile.
+      return;
+    }
     if (queue == null || isControl(command)) {
       top(client, command, args);
       return;
     }
     if (!session.queueBroken && !session.watchedChanged) { // Else EXEC runs nothing anyway.
-      session.queuedBytes += args.size();
+      session.queuedBytes += args.size() + FRAME_BYTES * args.count();
       if (!HeapRoom.carries(session.queuedBytes)) {
         queue.clear();
+        session.queuedBytes = 0;
         refuse(client, command, CommandError.TOO_MUCH_AT_ONCE);
         return;
       }

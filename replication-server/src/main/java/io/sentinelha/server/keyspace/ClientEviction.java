@@ -86,9 +86,8 @@ public final class ClientEviction {
 
   private static long bytes(Client client) {
     Transport transport = client.transport();
-    List<DataSession.Queued> queue = DataSession.of(client).queue;
-    long queued =
-        queue == null ? 0 : queue.stream().mapToLong(one -> one.args().buffer().length).sum();
+    DataSession session = DataSession.of(client);
+    long queued = session.queue == null ? 0 : session.queuedBytes;
     return transport.outputBytes() + transport.queryBytes() + queued;
   }
 }

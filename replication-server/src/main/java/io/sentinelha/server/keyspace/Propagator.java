@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Encoder;
 import io.sentinelha.resp.Numbers;
-import io.sentinelha.resp.server.HeapRoom;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -57,9 +56,9 @@ public final class Propagator {
     return false;
   }
 
-  /** Whether the running command's effects are as many as can be passed on in one piece. */
-  public boolean isFull() {
-    return !HeapRoom.carries(pending.length());
+  /** Bytes of the effects that the running top-level command has had so far. */
+  public int pendingBytes() {
+    return pending.length();
   }
 
   /** Adds an effect of the command that is running. */

@@ -8,6 +8,7 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.Guard;
+import io.sentinelha.resp.server.HeapRoom;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
@@ -35,12 +36,17 @@ final class ScriptRun {
   private final Engine engine;
   private final CommandReplies replies = new CommandReplies();
   private final long beganNanos;
+
+  /** Of a transaction around it, for which there was room. */
+  private final long pendingBefore;
+
   private boolean hasWritten;
 
   ScriptRun(Script script, Call call) {
     this.script = script;
     this.call = call;
     this.engine = call.engine();
+    this.pendingBefore = engine.propagator().pendingBytes();
     this.beganNanos = engine.clock().nanos();
     this.client = engine.clients().unlisted(replies, call.client().user());
     DataSession.of(client).select(call.db());
@@ -129,12 +135,12 @@ final class ScriptRun {
       engine.eviction().requireReserve();
     }
     boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
-    if (adds && engine.propagator().isFull()) {
+    if (adds && !HeapRoom.carries(engine.propagator().pendingBytes() - pendingBefore)) {
       throw CommandError.TOO_MUCH_AT_ONCE;
     }
   }
 
-  /** Once a script has written, it is not stopped half-way for want of memory or replicas. */
+  /** Once a script has written, it is not stopped half-way by maxmemory or for want of replicas. */
   private void checkWrite(Command command, Args args) {
     boolean isReadOnly = script.has(Flag.NO_WRITES) || call.command().has(CommandFlag.READONLY);
     if (isReadOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {

@@ -131,7 +131,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     server.server().updateTime();
     from.sent(server.server().now());
     int before = leftover.length();
-    if (before > 0 && !HeapRoom.carries(Math.max(before, reader.wanted()))) {
+    // Requests that wait are carried out one by one; only their buffer doubles.
+    int atOnce = from.isHeldUp() || congested || yielded ? before / 2 : before;
+    if (before > 0 && !HeapRoom.carries(Math.max(atOnce, reader.wanted()))) {
       refuseForRoom(from);
       return;
     }

@@ -17,11 +17,14 @@ public final class HeapRoom {
 
   private static final double REFUSED_FROM = 0.85;
 
-  private static final long LONG_COLLECTION_NANOS = 500_000_000;
   private static final int RESTS_PER_COLLECTION = 4;
 
-  /** Nobody is served during a collection, so a long one that was in vain is not repeated soon. */
+  /**
+   * Nobody is served during a collection, so one that was in vain is not repeated soon for as much.
+   */
   private static volatile long restsUntilNanos = System.nanoTime();
+
+  private static volatile long refusedBytes;
 
   private HeapRoom() {}
 
@@ -36,13 +39,15 @@ public final class HeapRoom {
       return true;
     }
     long began = System.nanoTime();
-    if (bytes > Runtime.getRuntime().maxMemory() * REFUSED_FROM || began - restsUntilNanos < 0) {
+    if (bytes > Runtime.getRuntime().maxMemory() * REFUSED_FROM
+        || (bytes >= refusedBytes && began - restsUntilNanos < 0)) {
       return false;
     }
     System.gc();
     long took = System.nanoTime() - began;
     boolean hasRoom = shareWith(bytes) <= REFUSED_FROM;
-    if (!hasRoom && took > LONG_COLLECTION_NANOS) {
+    if (!hasRoom) {
+      refusedBytes = Math.max(bytes, LARGE_BYTES);
       restsUntilNanos = System.nanoTime() + RESTS_PER_COLLECTION * took;
     }
     return hasRoom;
