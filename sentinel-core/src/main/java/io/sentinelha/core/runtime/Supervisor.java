@@ -2,12 +2,9 @@ package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
-import io.sentinelha.core.command.Host;
 import io.sentinelha.core.command.Orders;
-import io.sentinelha.core.command.PendingScript;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.config.ConfigFile;
-import io.sentinelha.core.config.Program;
 import io.sentinelha.core.config.SaveResult;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.ServerSettings;
@@ -130,7 +127,7 @@ public final class Supervisor implements AutoCloseable {
         new LiveOverview(this::view, clock::millis, this::post, history, this::surroundings);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
-    this.listener = new Listener(config, commands(settings), group, observer);
+    this.listener = new Listener(config, commands(), group, observer);
     if (settings.users().file().isEmpty()) { // Else ACL SAVE keeps them, and nothing else.
       listener.server().acl().keptBy(this::keep);
     }
@@ -273,12 +270,12 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private SentinelCommands commands(ServerSettings settings) {
+  private SentinelCommands commands() {
     return new SentinelCommands(
         this::view,
         clock::millis,
         new EngineOrders(),
-        new ProcessHost(settings),
+        new ProcessHost(owner, store, clock, scripts, () -> listener, () -> links),
         overview,
         this::membership);
   }
@@ -454,89 +451,6 @@ public final class Supervisor implements AutoCloseable {
     @Override
     public void tell(Event event) {
       loop.post(event);
-    }
-  }
-
-  private final class ProcessHost implements Host {
-    private final ServerSettings settings;
-    private final String runId = newId();
-    private volatile ServerSettings.LogLevel level;
-
-    ProcessHost(ServerSettings settings) {
-      this.settings = settings;
-      this.level = settings.logging().level();
-    }
-
-    @Override
-    public String version() {
-      return owner.version();
-    }
-
-    @Override
-    public String runId() {
-      return runId;
-    }
-
-    @Override
-    public int port() {
-      return settings.listen().port();
-    }
-
-    @Override
-    public long mostClients() {
-      return listener.mostClients();
-    }
-
-    @Override
-    public String configFile() {
-      return store.path();
-    }
-
-    @Override
-    public long uptimeSeconds() {
-      return TimeUnit.MILLISECONDS.toSeconds(clock.millis());
-    }
-
-    @Override
-    public String logLevel() {
-      return ConfigStore.word(level);
-    }
-
-    @Override
-    public void setLogLevel(String word) {
-      level = ConfigStore.level(word);
-      store.setLogLevel(level);
-      owner.logLevel().accept(level);
-    }
-
-    @Override
-    public void setLine(String directive, String value) {
-      store.setLine(directive, value);
-    }
-
-    @Override
-    public boolean keepsScripts() {
-      return config().denyScriptsReconfig();
-    }
-
-    @Override
-    public boolean canRun(String path) {
-      return Program.canRun(config().server().daemon().directory(), path);
-    }
-
-    @Override
-    public void lookUp(String name, Consumer<Boolean> then) {
-      links.lookUp(name, address -> then.accept(address.isPresent()));
-    }
-
-    @Override
-    public List<PendingScript> scripts() {
-      return scripts.pending();
-    }
-
-    @Override
-    public void shutDown() {
-      owner.shutDown();
     }
   }
 }
