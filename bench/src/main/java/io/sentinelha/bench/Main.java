@@ -1,5 +1,16 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.bench.server.FullSyncBench;
+import io.sentinelha.bench.server.MemoryBench;
+import io.sentinelha.bench.server.ReplicationBench;
+import io.sentinelha.bench.server.SaveBench;
+import io.sentinelha.bench.server.ServerBench;
+import io.sentinelha.bench.supervisor.FailoverBench;
+import io.sentinelha.bench.supervisor.FootprintBench;
+import io.sentinelha.bench.supervisor.PartitionBench;
+import io.sentinelha.bench.supervisor.RestartsBench;
+import io.sentinelha.bench.supervisor.ScaleBench;
+import io.sentinelha.bench.supervisor.SwitchoverBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 

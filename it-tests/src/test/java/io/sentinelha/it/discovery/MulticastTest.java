@@ -3,7 +3,7 @@ package io.sentinelha.it.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.bench.Network;
+import io.sentinelha.bench.supervisor.Network;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;

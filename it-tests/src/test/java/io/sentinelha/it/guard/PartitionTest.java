@@ -2,8 +2,8 @@ package io.sentinelha.it.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.bench.Network;
-import io.sentinelha.bench.Network.Host;
+import io.sentinelha.bench.supervisor.Network;
+import io.sentinelha.bench.supervisor.Network.Host;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;

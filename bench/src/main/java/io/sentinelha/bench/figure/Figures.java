@@ -1,0 +1,37 @@
+package io.sentinelha.bench.figure;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/** The spread of some measurements, in their unit. */
+public record Figures(double min, double median, double p90, double max) {
+
+  public static Figures of(List<Double> values) {
+    List<Double> sorted = values.stream().sorted().toList();
+    if (sorted.isEmpty()) {
+      return new Figures(Double.NaN, Double.NaN, Double.NaN, Double.NaN);
+    }
+    int n = sorted.size();
+    double median =
+        n % 2 == 1 ? sorted.get(n / 2) : (sorted.get(n / 2 - 1) + sorted.get(n / 2)) / 2;
+    double p90 = sorted.get((int) Math.ceil(0.9 * n) - 1);
+    return new Figures(sorted.get(0), median, p90, sorted.get(n - 1));
+  }
+
+  /** The spread of one figure of several measurements. */
+  public static <T> Figures of(List<T> all, ToDoubleFunction<T> figure) {
+    return of(all.stream().map(figure::applyAsDouble).toList());
+  }
+
+  /** Between two moments of {@link System#nanoTime}, to a tenth. */
+  public static double millis(long from, long to) {
+    return Math.round((to - from) / 1e5) / 10.0;
+  }
+
+  @Override
+  public String toString() {
+    return String.format(
+        Locale.ROOT, "median %.1f  min %.1f  p90 %.1f  max %.1f", median, min, p90, max);
+  }
+}

@@ -1,0 +1,23 @@
+package io.sentinelha.bench.figure;
+
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Numbers of things that there must be. */
+public final class Positive implements ITypeConverter<Integer> {
+
+  Positive() {}
+
+  @Override
+  public Integer convert(String value) {
+    try {
+      int number = Integer.parseInt(value);
+      if (number > 0) {
+        return number;
+      }
+    } catch (NumberFormatException e) {
+      throw new TypeConversionException("'" + value + "' is not a number");
+    }
+    throw new TypeConversionException("'" + value + "' is not above 0");
+  }
+}

@@ -1,0 +1,127 @@
+package io.sentinelha.bench.server;
+
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.DoubleStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Memory and pauses while values keep changing their lengths. */
+@Command(
+    name = "memory",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    description =
+        "Fills the bundled server and redis-server, then overwrites values at random with"
+            + " other lengths at full speed, while another client sends a PING every millisecond.")
+public final class MemoryBench implements Callable<Integer> {
+  private record Result(
+      double bytesPerValue, double mostMib, double rate, double p99, double longest) {}
+
+  @Option(names = "--values", description = "How many.")
+  private int values = 3_000_000;
+
+  @Option(names = "--bytes", description = "Of a value at first; later 0.63 to 1.4 times as many.")
+  private int bytes = 300;
+
+  @Option(names = "--shape", description = "One of ${COMPLETION-CANDIDATES}.")
+  private ChangingWrites.Shape shape = ChangingWrites.Shape.STRINGS;
+
+  @Option(names = "--seconds", description = "Of overwriting, for each server.")
+  private int seconds = 120;
+
+  @Option(names = "--ours", description = "The bundled server's command line.")
+  private String program = "bin/sentinel server";
+
+  @Option(names = "--only-ours", description = "Leaves redis-server out.")
+  private boolean onlyOurs;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
+    Path folder = Files.createTempDirectory("memory-bench");
+    System.out.println("       fresh B/value  most MiB    writes/s  PING p99 ms  longest ms");
+    Result ours = measure(ServerKind.ours(program), folder);
+    print("ours", ours);
+    if (!onlyOurs) {
+      Result redis = measure(ServerKind.redis(), folder);
+      print("redis", redis);
+      print(
+          "ratio",
+          new Result(
+              ours.bytesPerValue / redis.bytesPerValue,
+              ours.mostMib / redis.mostMib,
+              ours.rate / redis.rate,
+              ours.p99 / redis.p99,
+              ours.longest / redis.longest));
+    }
+    return 0;
+  }
+
+  private static void print(String name, Result row) {
+    System.out.printf(
+        Locale.ROOT,
+        "%-6s %13.2f %9.2f %11.2f %12.2f %11.2f%n",
+        name,
+        row.bytesPerValue,
+        row.mostMib,
+        row.rate,
+        row.p99,
+        row.longest);
+  }
+
+  private Result measure(ServerKind kind, Path folder)
+      throws IOException, InterruptedException, ExecutionException {
+    try (ServerProcess server = kind.start(folder, "master")) {
+      System.err.printf("%s: filling, then overwriting for %d s%n", kind.name(), seconds);
+      long empty = server.residentKib();
+      try (ChangingWrites writes = new ChangingWrites(server.port, shape)) {
+        for (int i = 0; i < values; i++) {
+          writes.write(i, bytes);
+        }
+      }
+      long fresh = server.residentKib();
+      FutureTask<Long> written = new FutureTask<>(() -> overwrite(server.port));
+      new Thread(written, "writer").start();
+      long most = fresh;
+      DoubleStream.Builder millis = DoubleStream.builder();
+      try (RespClient client = new RespClient(server.port, 1000)) {
+        for (int i = 0; !written.isDone(); i++) {
+          long begin = System.nanoTime();
+          client.send("PING");
+          client.receive(60_000);
+          millis.add((System.nanoTime() - begin) / 1e6);
+          most = i % 500 == 0 ? Math.max(most, server.residentKib()) : most;
+          Thread.sleep(1);
+        }
+      }
+      double[] sorted = millis.build().sorted().toArray();
+      return new Result(
+          1024.0 * (fresh - empty) / values,
+          most / 1024.0,
+          (double) written.get() / seconds,
+          sorted[(int) (0.99 * sorted.length)],
+          sorted[sorted.length - 1]);
+    }
+  }
+
+  private long overwrite(int port) throws IOException {
+    SplittableRandom random = new SplittableRandom(1);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    long count = 0;
+    try (ChangingWrites writes = new ChangingWrites(port, shape)) {
+      for (; count % 100 != 0 || System.nanoTime() < end; count++) {
+        writes.write(random.nextInt(values), bytes * random.nextInt(190, 421) / 300);
+      }
+    }
+    return count;
+  }
+}

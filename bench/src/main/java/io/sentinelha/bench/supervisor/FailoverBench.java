@@ -1,0 +1,218 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Measured;
+import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Measures how long a failover takes, as a writer sees it, side by side with redis-sentinel. */
+@Command(
+    name = "failover",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Starts groups of one primary, two replicas and three supervisors, one group per",
+      "contender, and lets the primaries fail in turn, round by round. Times are in",
+      "milliseconds from the fault. Prints one JSON line per round and a summary."
+    })
+public final class FailoverBench implements Callable<Integer> {
+
+  private enum Fault {
+    KILL9,
+    STOP
+  }
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private GroupOptions groups = new GroupOptions(1_000);
+
+  @Option(names = "--fault", defaultValue = "KILL9", description = "${COMPLETION-CANDIDATES}")
+  private Fault fault;
+
+  @Option(
+      names = "--refused-down-after",
+      defaultValue = "0",
+      description = "connection-refused-down-after-milliseconds of our supervisors; 0 for off.")
+  private int refusedDownAfter;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    Map<Contender, List<Round>> all =
+        groups.byTurns(
+            out, linesOfOurs(), (contender, group, number) -> new RoundRunner(group).run(number));
+    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
+    return all.values().stream().flatMap(List::stream).allMatch(Round::isComplete) ? 0 : 1;
+  }
+
+  private List<String> linesOfOurs() {
+    return refusedDownAfter > 0
+        ? List.of(
+            "sentinel connection-refused-down-after-milliseconds "
+                + ProcessGroup.NAME
+                + " "
+                + refusedDownAfter)
+        : List.of();
+  }
+
+  /**
+   * One failover; times in milliseconds from the fault, negative for "did not happen".
+   *
+   * @param firstTold the first supervisor named the new primary
+   * @param allTold all supervisors named the same new primary
+   * @param firstWrite the first write was acknowledged by the new primary
+   * @param rejoined from its return on: the former primary follows the new one
+   * @param lost acknowledged writes that the new primary does not have
+   */
+  private record Round(
+      double firstTold, double allTold, double firstWrite, double rejoined, long lost)
+      implements Measured {
+
+    boolean isComplete() {
+      return allTold >= 0 && firstWrite >= 0 && rejoined >= 0;
+    }
+
+    @Override
+    public Map<String, Object> figures() {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("first_told_ms", firstTold);
+      line.put("all_told_ms", allTold);
+      line.put("first_write_ms", firstWrite);
+      line.put("rejoined_ms", rejoined);
+      line.put("lost", lost);
+      return line;
+    }
+  }
+
+  private final class RoundRunner {
+    private final ProcessGroup group;
+    private final Random random = new Random();
+
+    RoundRunner(ProcessGroup group) {
+      this.group = group;
+    }
+
+    Round run(int number) throws IOException, InterruptedException {
+      List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
+      try (SentinelWriter writer = new SentinelWriter(ports, "round" + number)) {
+        // Steady writing for a while, and a fault at a random phase of the pings.
+        LockSupport.parkNanos((1_000 + random.nextInt(1_000)) * 1_000_000L);
+        return measure(writer);
+      }
+    }
+
+    private Round measure(SentinelWriter writer) throws IOException, InterruptedException {
+      ServerProcess failing = group.primary();
+      long start = System.nanoTime();
+      if (fault == Fault.KILL9) {
+        failing.killNow();
+      } else {
+        failing.pause();
+      }
+      Observation seen = observe(failing.port, start, writer);
+      long lost = seen.newPrimary > 0 ? writer.missingOn(seen.newPrimary).size() : -1;
+      double rejoined = seen.newPrimary > 0 ? rejoin(failing, seen.newPrimary) : -1;
+      return new Round(seen.first, seen.all, seen.write, rejoined, lost);
+    }
+
+    private double rejoin(ServerProcess failing, int primary)
+        throws IOException, InterruptedException {
+      group.primaryIs(primary);
+      long start = System.nanoTime();
+      if (fault == Fault.KILL9) {
+        failing.restart();
+      } else {
+        failing.resume();
+      }
+      return FormerPrimary.isTakenBack(failing.port, primary)
+          ? Figures.millis(start, System.nanoTime())
+          : -1;
+    }
+
+    private Observation observe(int oldPort, long start, SentinelWriter writer) throws IOException {
+      long end = start + (groups.downAfterMillis() + 60_000) * 1_000_000L;
+      Observation seen = new Observation();
+      List<RespClient> supervisors = new ArrayList<>();
+      try {
+        for (ServerProcess supervisor : group.supervisors()) {
+          supervisors.add(new RespClient(supervisor.port, 500));
+        }
+        while (System.nanoTime() < end && !seen.isComplete()) {
+          seen.look(supervisors, oldPort, start);
+          Optional<SentinelWriter.Acknowledged> write = writer.firstElsewhere(oldPort, start);
+          if (write.isPresent() && seen.write < 0) {
+            seen.write = Figures.millis(start, write.get().nanos());
+          }
+          LockSupport.parkNanos(1_000_000);
+        }
+      } finally {
+        supervisors.forEach(RespClient::close);
+      }
+      return seen;
+    }
+  }
+
+  private static final class Observation {
+    private double first = -1;
+    private double all = -1;
+    private double write = -1;
+    private int newPrimary = -1;
+
+    boolean isComplete() {
+      return all >= 0 && write >= 0;
+    }
+
+    void look(List<RespClient> supervisors, int oldPort, long start) throws IOException {
+      if (all >= 0) {
+        return;
+      }
+      List<Integer> named = new ArrayList<>();
+      for (RespClient supervisor : supervisors) {
+        ProcessGroup.primaryAt(supervisor).filter(p -> p != oldPort).ifPresent(named::add);
+      }
+      double now = Figures.millis(start, System.nanoTime());
+      if (!named.isEmpty() && first < 0) {
+        first = now;
+      }
+      if (named.size() == supervisors.size() && named.stream().distinct().count() == 1) {
+        all = now;
+        newPrimary = named.get(0);
+      }
+    }
+  }
+
+  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
+    Figures write = Figures.of(all.stream().map(r -> r.firstWrite).toList());
+    int downAfter = groups.downAfterMillis();
+    Figures over = Figures.of(all.stream().map(r -> r.firstWrite - downAfter).toList());
+    Figures told = Figures.of(all.stream().map(r -> r.allTold).toList());
+    List<Double> back = all.stream().map(r -> r.rejoined).filter(ms -> ms >= 0).toList();
+    out.printf(
+        "%n%s: %d rounds of %s, down-after %d ms, data nodes: %s%n",
+        contender.label(), all.size(), fault, downAfter, groups.dataNodes());
+    out.println("  fault to first write         " + write);
+    out.println("  the same minus down-after    " + over);
+    out.println("  fault to all supervisors     " + told);
+    out.println("  return to replica again      " + (back.isEmpty() ? "never" : Figures.of(back)));
+    out.println("  never taken back             " + (all.size() - back.size()));
+    out.println("  acknowledged writes lost     " + all.stream().mapToLong(r -> r.lost).sum());
+    out.flush();
+  }
+}

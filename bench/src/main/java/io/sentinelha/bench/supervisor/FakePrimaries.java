@@ -1,0 +1,106 @@
+package io.sentinelha.bench.supervisor;
+
+import io.netty.channel.IoEventLoopGroup;
+import io.sentinelha.group.Ports;
+import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.net.EventLoops;
+import io.sentinelha.resp.server.Call;
+import io.sentinelha.resp.server.Identity;
+import io.sentinelha.resp.server.ListenException;
+import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.standin.StandIn;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Many idle primaries in this process, each on a port of its own, as far as a supervisor can tell
+ * them from real ones: so hundreds can be watched on one small machine.
+ */
+final class FakePrimaries implements AutoCloseable {
+
+  private final IoEventLoopGroup loops = EventLoops.create(1, "fake");
+  private final List<StandIn> servers = new ArrayList<>();
+  private final LongAdder requests = new LongAdder();
+
+  /** Starts that many; ends all of them again if one cannot listen. */
+  static FakePrimaries start(int count) throws ListenException {
+    FakePrimaries all = new FakePrimaries();
+    try {
+      for (int port : Ports.free(count)) {
+        all.add(port);
+      }
+      return all;
+    } catch (ListenException e) {
+      all.close();
+      throw e;
+    }
+  }
+
+  private void add(int port) throws ListenException {
+    Identity identity = new Identity("7.0.15", "standalone", Optional.of("master"));
+    servers.add(
+        StandIn.start(loops, identity, port, Map.of(), List.of(registry -> add(registry, port))));
+  }
+
+  private void add(Registry registry, int port) {
+    registry
+        .line("info|-1||0 0 0||||server|1.0.0||Describes the server")
+        .line("publish|3|pubsub|0 0 0||||pubsub|2.0.0||Sends a message")
+        .on("ping", this::ping)
+        .on("info", call -> info(port, call.reply()))
+        .on("publish", this::publish);
+  }
+
+  private void ping(Call call) {
+    requests.increment();
+    call.reply().simple("PONG");
+  }
+
+  private void publish(Call call) {
+    requests.increment();
+    call.reply()
+        .integer(call.server().pubSub().publish(call.args().value(1), call.args().bytes(2)));
+  }
+
+  private void info(int port, Reply reply) {
+    requests.increment();
+    String id = String.format("%040x", port);
+    reply.verbatim(
+        "txt",
+        String.join(
+            "\r\n",
+            "# Server",
+            "redis_version:7.0.15",
+            "run_id:" + id,
+            "tcp_port:" + port,
+            "# Replication",
+            "role:master",
+            "connected_slaves:0",
+            "master_replid:" + id,
+            "master_replid2:" + "0".repeat(40),
+            "master_repl_offset:0",
+            "second_repl_offset:-1",
+            ""));
+  }
+
+  /** In ascending order. */
+  List<Integer> ports() {
+    return servers.stream().map(StandIn::port).sorted().toList();
+  }
+
+  /** PING, INFO and PUBLISH answered so far. */
+  long requests() {
+    return requests.sum();
+  }
+
+  @Override
+  public void close() {
+    // All listeners share one loop: ending it ends every connection at once.
+    loops
+        .shutdownGracefully(0, 300, java.util.concurrent.TimeUnit.MILLISECONDS)
+        .awaitUninterruptibly();
+  }
+}

@@ -1,0 +1,121 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.Ports;
+import io.sentinelha.group.Scratch;
+import io.sentinelha.group.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** What a supervisor costs that has next to nothing to do. */
+@Command(
+    name = "footprint",
+    mixinStandardHelpOptions = true,
+    description = "Time to the first answer, time of a query, and idle memory, with one master.")
+public final class FootprintBench implements Callable<Integer> {
+
+  @Option(
+      names = "--launcher",
+      description =
+          "The program; name that of an unpacked release to measure it (${DEFAULT-VALUE}).")
+  private Path launcher = Path.of("bin", "sentinel");
+
+  @Option(
+      names = "--rounds",
+      converter = Positive.class,
+      description = "Starts and queries of each (${DEFAULT-VALUE}).")
+  private int rounds = 10;
+
+  @Option(
+      names = "--idle",
+      converter = Positive.class,
+      description = "Seconds before memory is read (${DEFAULT-VALUE}).")
+  private int idleSeconds = 600;
+
+  /** Something that is timed. */
+  private interface Work {
+    long nanos() throws IOException, InterruptedException;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    String program = launcher.toAbsolutePath().toString();
+    try (Scratch scratch = Scratch.create();
+        ServerProcess master = start(scratch, "master", "save \"\"", "redis-server", "s.conf");
+        ServerProcess ours = start(scratch, "ours", monitor("a", master), program, "s.conf");
+        ServerProcess redis =
+            start(scratch, "redis", monitor("b", master), "redis-server", "s.conf", "--sentinel")) {
+      System.out.printf(
+          "%-24s %8s %15s %7s%n", "median of " + rounds, "ours", "redis-sentinel", "ratio");
+      compare("first answer, ms", () -> restart(ours), () -> restart(redis));
+      for (String query : List.of("masters", "status")) {
+        compare(
+            query + ", ms",
+            () -> run(program, query, "-p", "" + ours.port),
+            () -> run("redis-cli", "-p", "" + redis.port, "sentinel", "masters"));
+      }
+      System.out.println("idle for " + idleSeconds + " s ...");
+      TimeUnit.SECONDS.sleep(idleSeconds);
+      print("resident, MiB", ours.residentKib() / 1024.0, redis.residentKib() / 1024.0);
+    }
+    return 0;
+  }
+
+  private static String monitor(String name, ServerProcess master) {
+    return "sentinel monitor " + name + " 127.0.0.1 " + master.port + " 1";
+  }
+
+  private static ServerProcess start(Scratch scratch, String name, String line, String... command)
+      throws IOException {
+    int port = Ports.free(1).get(0);
+    Path home = Files.createDirectory(scratch.folder().resolve(name));
+    Files.write(home.resolve("s.conf"), List.of("bind 127.0.0.1", "port " + port, line));
+    ServerProcess process = ServerProcess.start(List.of(command), home, name, port);
+    Await.ready(port);
+    return process;
+  }
+
+  private static long restart(ServerProcess supervisor) throws IOException, InterruptedException {
+    supervisor.kill();
+    long began = System.nanoTime();
+    supervisor.restart();
+    Await.ready(supervisor.port);
+    return System.nanoTime() - began;
+  }
+
+  private static long run(String... command) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    Process process =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    if (process.getInputStream().readAllBytes().length == 0) {
+      throw new IOException(String.join(" ", command) + " gave no answer");
+    }
+    process.waitFor();
+    return System.nanoTime() - began;
+  }
+
+  private void compare(String what, Work ours, Work redis)
+      throws IOException, InterruptedException {
+    List<Double> own = new ArrayList<>();
+    List<Double> other = new ArrayList<>();
+    for (int i = 0; i < rounds; i++) {
+      own.add(ours.nanos() / 1e6);
+      other.add(redis.nanos() / 1e6);
+    }
+    print(what, Figures.of(own).median(), Figures.of(other).median());
+  }
+
+  private static void print(String what, double ours, double redis) {
+    System.out.printf(Locale.ROOT, "%-24s %8.1f %15.1f %7.1f%n", what, ours, redis, ours / redis);
+  }
+}

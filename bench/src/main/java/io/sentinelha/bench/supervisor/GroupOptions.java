@@ -1,0 +1,187 @@
+package io.sentinelha.bench.supervisor;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.bench.figure.Measured;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** What the measurements of whole groups have in common: their options, and taking turns. */
+final class GroupOptions {
+
+  private static final int HEALTH_MILLIS = 60_000;
+
+  /** Whose supervisors a group has. */
+  enum Contender {
+    OURS,
+    REDIS;
+
+    /** As in options and in what is printed. */
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** One round of a contender. */
+  @FunctionalInterface
+  interface Measurement<R> {
+    R take(Contender contender, ProcessGroup group, int round)
+        throws IOException, InterruptedException;
+  }
+
+  @Option(
+      names = "--rounds",
+      converter = Positive.class,
+      description = "Per contender (${DEFAULT-VALUE}).")
+  private int rounds = 10;
+
+  @Option(names = "--down-after", description = "Milliseconds (${DEFAULT-VALUE}).")
+  private int downAfter;
+
+  @Option(names = "--failover-timeout", description = "Milliseconds (${DEFAULT-VALUE}).")
+  private int failoverTimeout = 10_000;
+
+  @Option(
+      names = "--contender",
+      split = ",",
+      defaultValue = "ours,redis",
+      description = "ours, redis, or both (${DEFAULT-VALUE}).")
+  private Set<Contender> contenders;
+
+  @Option(
+      names = "--mixed",
+      description = "One supervisor of ours among two redis-sentinels, instead of three.")
+  private boolean mixed;
+
+  @Option(names = "--ours", description = "Command line of our supervisor (${DEFAULT-VALUE}).")
+  private String ours = "bin/sentinel {conf}";
+
+  @Option(
+      names = {"--data", "--servers"},
+      defaultValue = "redis-server",
+      converter = DataNodes.class,
+      description =
+          "What the data nodes of all groups are: redis-server (or redis), bundled (or ours), or"
+              + " mixed, by turns (${DEFAULT-VALUE}).")
+  private Contenders.Servers servers;
+
+  @Option(
+      names = "--our-server",
+      description = "Command line of the bundled server (${DEFAULT-VALUE}).")
+  private String ourServer = "bin/sentinel server {conf}";
+
+  /**
+   * The options of one measurement.
+   *
+   * @param downAfter of the primaries, in milliseconds, unless it is given
+   */
+  GroupOptions(int downAfter) {
+    this.downAfter = downAfter;
+  }
+
+  /** The names of the data nodes. */
+  static final class DataNodes implements ITypeConverter<Contenders.Servers> {
+
+    DataNodes() {}
+
+    @Override
+    public Contenders.Servers convert(String value) {
+      return switch (value.toLowerCase(Locale.ROOT)) {
+        case "redis-server", "redis" -> Contenders.Servers.REDIS;
+        case "bundled", "ours" -> Contenders.Servers.OURS;
+        case "mixed" -> Contenders.Servers.MIXED;
+        default ->
+            throw new TypeConversionException(
+                "expected redis-server, bundled or mixed, but was '" + value + "'");
+      };
+    }
+  }
+
+  int downAfterMillis() {
+    return downAfter;
+  }
+
+  /** What the data nodes are, for what is printed. */
+  String dataNodes() {
+    return servers.name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Starts a group for each contender and lets them take turns, round by round. A round begins with
+   * a healthy group without data, and its figures are printed as a line of JSON.
+   *
+   * @param linesOfOurs more configuration of our supervisors
+   * @return the rounds of each
+   */
+  <R extends Measured> Map<Contender, List<R>> byTurns(
+      PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
+      throws IOException, InterruptedException {
+    Path folder = Files.createTempDirectory("group-bench");
+    Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
+    Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
+    try {
+      for (Contender contender : contenders) {
+        ProcessGroup.Setup setup = setup(contender, linesOfOurs);
+        groups.put(contender, ProcessGroup.start(setup, folder.resolve(contender.label())));
+      }
+      for (int n = 1; n <= rounds; n++) {
+        for (Map.Entry<Contender, ProcessGroup> one : groups.entrySet()) {
+          one.getValue().awaitHealthy(HEALTH_MILLIS);
+          clear(one.getValue());
+          R round = measurement.take(one.getKey(), one.getValue(), n);
+          all.computeIfAbsent(one.getKey(), c -> new ArrayList<>()).add(round);
+          out.println(json(one.getKey(), n, round));
+          out.flush();
+        }
+      }
+    } finally {
+      groups.values().forEach(ProcessGroup::close);
+    }
+    return all;
+  }
+
+  /** What earlier rounds wrote would make every later full resynchronisation longer. */
+  private static void clear(ProcessGroup group) throws IOException {
+    try (RespClient client = group.serverAt(group.primary().port)) {
+      client.send("FLUSHALL");
+      client.receive(10_000);
+    }
+  }
+
+  /** What a round found, as a line. */
+  static String json(Contender contender, int number, Measured round)
+      throws JsonProcessingException {
+    Map<String, Object> line = new LinkedHashMap<>();
+    line.put("contender", contender.label());
+    line.put("round", number);
+    line.putAll(round.figures());
+    return new ObjectMapper().writeValueAsString(line);
+  }
+
+  /** How the group of a contender is set up; a supervisor of ours comes first. */
+  ProcessGroup.Setup setup(Contender contender, List<String> linesOfOurs) {
+    List<String> first = Contenders.command(contender.label(), ours);
+    List<String> others = mixed ? Contenders.command(Contender.REDIS.label(), ours) : first;
+    return new ProcessGroup.Setup(
+        List.of(first, others, others),
+        Contenders.servers(servers, ourServer),
+        downAfter,
+        failoverTimeout,
+        contender == Contender.OURS ? linesOfOurs : List.of());
+  }
+}

@@ -1,0 +1,333 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Measured;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** How many acknowledged writes a partition costs, at each level of write safety. */
+@Command(
+    name = "partition",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Cuts the primary of a group off for a while, together with clients that write to it as fast"
+          + " as they are answered; others write to whichever primary the supervisors on the other"
+          + " side name. When the group is whole again, looks for every acknowledged write. Prints"
+          + " one JSON line per round and a summary per level.",
+      "Needs root and the ip program: each host is a network namespace, taken away at the end."
+    })
+public final class PartitionBench implements Callable<Integer> {
+
+  private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
+
+  /** Writes of each side before the cut. */
+  private static final int BEFORE = 20_000;
+
+  private static final int LONGEST_MILLIS = 120_000;
+
+  /** As in the supervisors' configuration. */
+  enum Level {
+    NONE(Optional.empty()),
+    GUARDED(Optional.of("min-replicas-to-write")),
+    LOSSLESS(Optional.of("sync-replicas"));
+
+    /** What it turns on at the servers. */
+    final Optional<String> setting;
+
+    Level(Optional<String> setting) {
+      this.setting = setting;
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  @Spec private CommandSpec spec;
+
+  @Option(
+      names = "--rounds",
+      converter = Positive.class,
+      description = "Per level (${DEFAULT-VALUE}).")
+  private int rounds = 5;
+
+  @Option(
+      names = "--seconds",
+      converter = Positive.class,
+      description = "How long the cut lasts (${DEFAULT-VALUE}).")
+  private int seconds = 30;
+
+  @Option(
+      names = "--writers",
+      converter = Positive.class,
+      description = "Connections that write on each side (${DEFAULT-VALUE}).")
+  private int writers = 4;
+
+  @Option(names = "--down-after", description = "Milliseconds (${DEFAULT-VALUE}).")
+  private int downAfter = 5_000;
+
+  @Option(
+      names = "--level",
+      split = ",",
+      defaultValue = "none,guarded,lossless",
+      description = "Of our supervisors: none, guarded, lossless, or several (${DEFAULT-VALUE}).")
+  private Set<Level> levels;
+
+  @Option(
+      names = "--contender",
+      split = ",",
+      defaultValue = "ours,redis",
+      description = "ours, redis, or both; redis has no levels (${DEFAULT-VALUE}).")
+  private Set<Contender> contenders;
+
+  @Option(names = "--ours", description = "Command line of our supervisor (${DEFAULT-VALUE}).")
+  private String ours = "bin/sentinel {conf}";
+
+  @Option(
+      names = {"--data", "--servers"},
+      defaultValue = "bundled",
+      converter = GroupOptions.DataNodes.class,
+      description =
+          "What the data nodes are: bundled (or ours), redis-server (or redis), or mixed, by turns;"
+              + " lossless needs bundled ones (${DEFAULT-VALUE}).")
+  private Contenders.Servers servers;
+
+  @Option(
+      names = "--our-server",
+      description = "Command line of the bundled server (${DEFAULT-VALUE}).")
+  private String ourServer = "bin/sentinel server {conf}";
+
+  PartitionBench() {}
+
+  /**
+   * What the clients of one side had.
+   *
+   * @param lost acknowledged writes that the primary does not have in the end
+   */
+  record Account(long acknowledged, long lost) {}
+
+  /**
+   * One partition.
+   *
+   * @param moved whether the other side had a primary of its own
+   * @param cutOff of the clients that were cut off with the former primary
+   * @param others of those on the other side
+   * @param acknowledgedFor from the cut to the last write that the former primary acknowledged to
+   *     the clients beside it, in milliseconds
+   */
+  record Round(Level level, boolean moved, Account cutOff, Account others, double acknowledgedFor)
+      implements Measured {
+
+    @Override
+    public Map<String, Object> figures() {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("level", level.label());
+      line.put("moved", moved);
+      line.put("written_cut_off", cutOff.acknowledged);
+      line.put("lost_cut_off", cutOff.lost);
+      line.put("written_others", others.acknowledged);
+      line.put("lost_others", others.lost);
+      line.put("acknowledged_for_ms", acknowledgedFor);
+      return line;
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (contenders.contains(Contender.OURS)
+        && levels.contains(Level.LOSSLESS)
+        && servers != Contenders.Servers.OURS) {
+      throw new ParameterException(
+          spec.commandLine(), "--level lossless needs --servers bundled: no other holds replies");
+    }
+    Path folder = Files.createTempDirectory("partition-bench");
+    for (Contender contender : contenders) {
+      Set<Level> all = contender == Contender.OURS ? levels : Set.of(Level.NONE);
+      for (Level level : all) {
+        measure(contender, level, folder.resolve(contender.label() + "-" + level.label()));
+      }
+    }
+    return 0;
+  }
+
+  private void measure(Contender contender, Level level, Path folder)
+      throws IOException, InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    List<Round> all = new ArrayList<>();
+    try (PartitionedGroup group =
+        PartitionedGroup.start(setup(contender, level), level.setting, folder)) {
+      for (int n = 1; n <= rounds; n++) {
+        Round round = round(group, level, n);
+        all.add(round);
+        out.println(GroupOptions.json(contender, n, round));
+        out.flush();
+      }
+    }
+    summarize(out, contender, level, all);
+  }
+
+  private ProcessGroup.Setup setup(Contender contender, Level level) {
+    return new ProcessGroup.Setup(
+        ProcessGroup.alike(Contenders.command(contender.label(), ours)),
+        Contenders.servers(servers, ourServer),
+        downAfter,
+        FAILOVER_TIMEOUT_MILLIS,
+        level == Level.NONE
+            ? List.of()
+            : List.of("sentinel write-safety " + ProcessGroup.NAME + " " + level.label()));
+  }
+
+  /** The clients that are cut off with the former primary: they know no other. */
+  private record Beside(Host former) implements SideWriter.Side {
+
+    @Override
+    public Optional<Host> primary() {
+      return Optional.of(former);
+    }
+
+    @Override
+    public boolean reaches(Host host) {
+      return true;
+    }
+  }
+
+  /** The clients on the other side, which ask a supervisor there. */
+  private static final class Across implements SideWriter.Side {
+    private final PartitionedGroup group;
+    private final Host former;
+    private final Host asked;
+    private volatile boolean cut;
+
+    Across(PartitionedGroup group, Host former) {
+      this.group = group;
+      this.former = former;
+      this.asked = group.without(former).get(0);
+    }
+
+    @Override
+    public Optional<Host> primary() {
+      return group.primaryNamedBy(asked);
+    }
+
+    @Override
+    public boolean reaches(Host host) {
+      return !cut || !host.equals(former);
+    }
+  }
+
+  private Round round(PartitionedGroup group, Level level, int number)
+      throws IOException, InterruptedException {
+    Host former = group.awaitWhole();
+    clear(former);
+    Across across = new Across(group, former);
+    List<SideWriter> near = start(new Beside(former), "round" + number + ":cut-off:");
+    List<SideWriter> far = start(across, "round" + number + ":others:");
+    try {
+      awaitWrites(near);
+      awaitWrites(far);
+      long cut = System.nanoTime();
+      across.cut = true;
+      group.cutOff(former);
+      Thread.sleep(seconds * 1_000L);
+      group.heal(former);
+      across.cut = false;
+      Host last = group.awaitWhole();
+      near.forEach(SideWriter::close);
+      far.forEach(SideWriter::close);
+      long end =
+          near.stream()
+              .flatMap(w -> w.acknowledged().stream())
+              .mapToLong(SideWriter.Write::nanos)
+              .max()
+              .orElse(cut);
+      return new Round(
+          level,
+          !last.equals(former),
+          account(near, last),
+          account(far, last),
+          Figures.millis(cut, Math.max(cut, end)));
+    } finally {
+      near.forEach(SideWriter::close);
+      far.forEach(SideWriter::close);
+    }
+  }
+
+  private List<SideWriter> start(SideWriter.Side side, String prefix) {
+    return IntStream.range(0, writers).mapToObj(i -> new SideWriter(side, prefix + i)).toList();
+  }
+
+  private static void awaitWrites(List<SideWriter> all) {
+    Await.until(
+        "the clients write",
+        LONGEST_MILLIS,
+        () -> all.stream().mapToLong(SideWriter::count).sum() >= BEFORE);
+  }
+
+  private static Account account(List<SideWriter> all, Host last) throws IOException {
+    long acknowledged = 0;
+    long lost = 0;
+    try (RespClient server = PartitionedGroup.server(last)) {
+      for (SideWriter writer : all) {
+        acknowledged += writer.count();
+        lost += writer.missingOn(server).size();
+      }
+    }
+    return new Account(acknowledged, lost);
+  }
+
+  /** What earlier rounds wrote would only make every later full resynchronisation longer. */
+  private static void clear(Host primary) throws IOException {
+    try (RespClient client = PartitionedGroup.server(primary)) {
+      client.send("FLUSHALL");
+      client.receive(LONGEST_MILLIS);
+    }
+  }
+
+  private void summarize(PrintWriter out, Contender contender, Level level, List<Round> all) {
+    out.printf(
+        "%n%s, write-safety %s: %d rounds, cut off for %d s, %d writers a side, data nodes: %s%n",
+        contender.label(),
+        level.label(),
+        all.size(),
+        seconds,
+        writers,
+        servers.name().toLowerCase(Locale.ROOT));
+    print(out, "lost beside the former master", all.stream().map(Round::cutOff).toList());
+    print(out, "lost on the other side", all.stream().map(Round::others).toList());
+    out.println(
+        "  acknowledged after the cut for  " + Figures.of(all, Round::acknowledgedFor) + " ms");
+    out.println("  rounds without a new master     " + all.stream().filter(r -> !r.moved).count());
+    out.println();
+    out.flush();
+  }
+
+  private static void print(PrintWriter out, String what, List<Account> all) {
+    out.printf(
+        "  %-31s %d of %d acknowledged%n",
+        what,
+        all.stream().mapToLong(Account::lost).sum(),
+        all.stream().mapToLong(Account::acknowledged).sum());
+  }
+}

@@ -1,0 +1,98 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.Locale;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The order to replace a primary that is well, given to the first supervisor of a group. */
+final class PlannedFailover {
+
+  private enum Order {
+    SWITCHOVER,
+    FAILOVER
+  }
+
+  /**
+   * What became of it.
+   *
+   * @param answer to the order
+   * @param primary the new one; the former one if it stays
+   * @param toldMillis from the order until the supervisor named the new one; negative for never
+   */
+  record Outcome(String answer, int primary, double toldMillis) {
+
+    boolean hasMoved() {
+      return toldMillis >= 0;
+    }
+  }
+
+  private static final int LONGEST_MILLIS = 60_000;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = "--command",
+      defaultValue = "FAILOVER",
+      description =
+          "What our supervisors are told: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})."
+              + " redis-sentinel has FAILOVER alone.")
+  private Order order;
+
+  PlannedFailover() {}
+
+  /** What a contender is told. */
+  String command(Contender contender) {
+    return "SENTINEL " + (contender == Contender.REDIS ? Order.FAILOVER : order);
+  }
+
+  /**
+   * Gives the order and waits until the supervisor names another primary, which is the group's from
+   * then on.
+   *
+   * @throws ParameterException if the supervisor does not know the command
+   */
+  Outcome carryOut(Contender contender, ProcessGroup group) throws IOException {
+    int former = group.primary().port;
+    String command = command(contender);
+    long start = System.nanoTime();
+    try (RespClient supervisor = group.supervisorAt(group.supervisors().get(0).port)) {
+      supervisor.send((command + " " + ProcessGroup.NAME).split(" "));
+      RespValue reply = supervisor.receive(LONGEST_MILLIS);
+      String answer = RespClient.text(reply);
+      if (reply instanceof RespValue.ErrorReply) {
+        if (isUnknown(answer)) {
+          throw new ParameterException(
+              spec.commandLine(),
+              "the supervisor has no " + command + " (" + answer + "): try another --command");
+        }
+        return new Outcome(answer, former, -1);
+      }
+      try {
+        Await.until(
+            "another primary than " + former,
+            LONGEST_MILLIS,
+            () -> ProcessGroup.primaryAt(supervisor).filter(port -> port != former).isPresent());
+      } catch (IllegalStateException e) {
+        return new Outcome(answer + ", but " + e.getMessage(), former, -1);
+      }
+      double told = Figures.millis(start, System.nanoTime());
+      group.primaryIs(ProcessGroup.primaryAt(supervisor).orElseThrow());
+      return new Outcome(answer, group.primary().port, told);
+    }
+  }
+
+  /** Whether an error says that there is no such command. */
+  static boolean isUnknown(String error) {
+    return error.toLowerCase(Locale.ROOT).startsWith("err unknown");
+  }
+}

@@ -1,0 +1,170 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Measured;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What the restart of all data nodes of a group, one after the other, costs those who write. */
+@Command(
+    name = "restarts",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Restarts the data nodes of a group one after the other while clients write at a steady rate:"
+          + " the replicas first, then, after a planned failover, the former primary. Counts the"
+          + " acknowledged writes that are missing at the end, and takes the longest time without an"
+          + " answer during each step. Prints one JSON line per round and a summary."
+    })
+public final class RestartsBench implements Callable<Integer> {
+
+  private static final int DOWN_AFTER_MILLIS = 5_000;
+  private static final int WRITERS = 4;
+  private static final int END_SECONDS = 60;
+  private static final int LONGEST_MILLIS = 60_000;
+
+  /** What happens in turn; the names are those of figures. */
+  private static final List<String> STEPS =
+      List.of("replica_1", "replica_2", "failover", "former_primary");
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private GroupOptions groups = new GroupOptions(DOWN_AFTER_MILLIS);
+
+  @Mixin private PlannedFailover planned = new PlannedFailover();
+
+  @Option(
+      names = "--rate",
+      converter = Positive.class,
+      description = "Writes per second (${DEFAULT-VALUE}).")
+  private int rate = 500;
+
+  @Option(
+      names = "--signal-only",
+      description =
+          "Ends the primary by SIGTERM without an order to the supervisors: the bundled server hands"
+              + " over by itself.")
+  private boolean signalOnly;
+
+  RestartsBench() {}
+
+  /**
+   * One restart of all.
+   *
+   * @param pauses the longest time without an answer during each of {@link #STEPS}, in milliseconds
+   * @param lost acknowledged writes that are missing at the end
+   * @param errors that the clients saw
+   */
+  record Round(List<Double> pauses, long written, long lost, Map<String, Long> errors)
+      implements Measured {
+
+    @Override
+    public Map<String, Object> figures() {
+      Map<String, Object> line = new LinkedHashMap<>();
+      for (int i = 0; i < pauses.size(); i++) {
+        line.put(STEPS.get(i) + "_ms", pauses.get(i));
+      }
+      line.put("written", written);
+      line.put("lost", lost);
+      line.put("errors", errors);
+      return line;
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    groups.byTurns(out, List.of(), this::round).forEach((c, all) -> summarize(out, c, all));
+    return 0;
+  }
+
+  private Round round(Contender contender, ProcessGroup group, int number)
+      throws IOException, InterruptedException {
+    ServerProcess former = group.primary();
+    List<Long> marks = new ArrayList<>();
+    try (Crew crew = new Crew(group, WRITERS, "round" + number, rate)) {
+      marks.add(steady(crew));
+      for (ServerProcess server : group.servers()) {
+        if (server.port != former.port) {
+          restart(group, server);
+          marks.add(steady(crew));
+        }
+      }
+      if (signalOnly) {
+        former.terminate(END_SECONDS);
+        crew.awaitAt(group.awaitSwitch(LONGEST_MILLIS));
+      } else {
+        order(contender, group, former);
+        crew.awaitAt(group.primary().port);
+      }
+      marks.add(steady(crew));
+      restart(group, former);
+      marks.add(steady(crew));
+      crew.finish();
+      List<Double> pauses = new ArrayList<>();
+      for (int i = 0; i < STEPS.size(); i++) {
+        pauses.add(crew.longestPause(marks.get(i), marks.get(i + 1)));
+      }
+      long lost = crew.missingOn(group.primary().port);
+      return new Round(List.copyOf(pauses), crew.written(), lost, crew.errors());
+    }
+  }
+
+  /** Lets the clients write for a second, so that a pause ends where it began; returns when. */
+  private long steady(Crew crew) {
+    crew.awaitMore(rate);
+    return System.nanoTime();
+  }
+
+  private void order(Contender contender, ProcessGroup group, ServerProcess former)
+      throws IOException {
+    PlannedFailover.Outcome outcome = planned.carryOut(contender, group);
+    if (!outcome.hasMoved()) {
+      throw new IllegalStateException("no planned failover: " + outcome.answer());
+    }
+    FormerPrimary.isTakenBack(former.port, outcome.primary());
+  }
+
+  /** Also one that has ended already. */
+  private static void restart(ProcessGroup group, ServerProcess server)
+      throws IOException, InterruptedException {
+    server.terminate(END_SECONDS);
+    server.restart();
+    group.awaitHealthy(LONGEST_MILLIS);
+  }
+
+  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
+    out.printf(
+        "%n%s: %d rounds, %s, %d writes a second, data nodes: %s%n",
+        contender.label(),
+        all.size(),
+        signalOnly ? "SIGTERM alone" : planned.command(contender),
+        rate,
+        groups.dataNodes());
+    for (int i = 0; i < STEPS.size(); i++) {
+      int step = i;
+      out.printf(
+          "  longest pause, %-14s %s%n",
+          STEPS.get(i).replace('_', ' '), Figures.of(all, round -> round.pauses.get(step)));
+    }
+    out.printf(
+        "  acknowledged writes lost      %d of %d%n",
+        all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
+    out.println(
+        "  errors that clients saw       " + Crew.sum(all.stream().map(Round::errors).toList()));
+    out.flush();
+  }
+}

@@ -1,0 +1,155 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * One connection of a client on one side of a cut. It writes one key after the other, as fast as it
+ * is answered, and waits for an answer as long as its side reaches the server.
+ */
+final class SideWriter implements AutoCloseable {
+
+  /** What a client can see from where it is. */
+  interface Side {
+
+    /** Where it is to write; empty while it knows of nobody. */
+    Optional<Host> primary();
+
+    boolean reaches(Host host);
+  }
+
+  /** A write that was acknowledged. */
+  record Write(long sequence, long nanos) {}
+
+  private static final long PAUSE_NANOS = 10_000_000;
+  private static final int CONNECT_MILLIS = 500;
+  private static final int LOOK_MILLIS = 50;
+
+  /** Keys that are asked for at once. */
+  private static final int ASKED = 1_000;
+
+  private final Side side;
+  private final String prefix;
+  private final List<Write> acknowledged = new ArrayList<>();
+  private final Thread thread = new Thread(this::run, "writer");
+  private volatile boolean stopped;
+  private long sequence;
+
+  /** Begins at once. */
+  SideWriter(Side side, String prefix) {
+    this.side = side;
+    this.prefix = prefix;
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private void run() {
+    while (!stopped) {
+      Optional<Host> host = side.primary().filter(side::reaches);
+      if (host.isPresent()) {
+        try {
+          writeTo(host.get());
+        } catch (IOException e) {
+          LockSupport.parkNanos(PAUSE_NANOS); // It asks anew where to write.
+        }
+      } else {
+        LockSupport.parkNanos(PAUSE_NANOS);
+      }
+    }
+  }
+
+  /** Returns when it is to write elsewhere. */
+  private void writeTo(Host host) throws IOException {
+    try (RespClient client =
+        new RespClient(host.outside(), PartitionedGroup.SERVER_PORT, CONNECT_MILLIS)) {
+      while (!stopped && side.reaches(host)) {
+        sequence++;
+        client.send("SET", key(sequence), Long.toString(sequence));
+        String reply = RespClient.text(answer(client, host));
+        if (!side.reaches(host)) {
+          return; // This answer would not have come through.
+        }
+        if (reply.equals("OK")) {
+          synchronized (acknowledged) {
+            acknowledged.add(new Write(sequence, System.nanoTime()));
+          }
+        } else {
+          LockSupport.parkNanos(PAUSE_NANOS);
+          if (!side.primary().equals(Optional.of(host))) {
+            return;
+          }
+        }
+      }
+    }
+  }
+
+  private RespValue answer(RespClient client, Host host) throws IOException {
+    while (true) {
+      try {
+        return client.receive(LOOK_MILLIS);
+      } catch (SocketTimeoutException e) {
+        if (stopped || !side.reaches(host)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private String key(long number) {
+    return prefix + ":" + number;
+  }
+
+  /** All writes acknowledged so far. */
+  List<Write> acknowledged() {
+    synchronized (acknowledged) {
+      return List.copyOf(acknowledged);
+    }
+  }
+
+  /** How many writes were acknowledged so far. */
+  int count() {
+    synchronized (acknowledged) {
+      return acknowledged.size();
+    }
+  }
+
+  /** The acknowledged writes that a server does not have, in their order. */
+  List<Write> missingOn(RespClient server) throws IOException {
+    List<Write> missing = new ArrayList<>();
+    List<Write> all = acknowledged();
+    for (int from = 0; from < all.size(); from += ASKED) {
+      List<Write> part = all.subList(from, Math.min(all.size(), from + ASKED));
+      List<String> words = new ArrayList<>(List.of("MGET"));
+      part.forEach(write -> words.add(key(write.sequence)));
+      server.send(words.toArray(String[]::new));
+      RespValue reply = server.receive(10_000);
+      List<RespValue> values = RespClient.elements(reply);
+      if (values.size() != part.size()) {
+        throw new IOException("no word on what it has: " + RespClient.text(reply));
+      }
+      for (int i = 0; i < part.size(); i++) {
+        if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {
+          missing.add(part.get(i));
+        }
+      }
+    }
+    return missing;
+  }
+
+  @Override
+  public void close() {
+    stopped = true;
+    try {
+      thread.join(5_000);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // The process is ending.
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.sentinelha.bench.supervisor;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Measured;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.supervisor.GroupOptions.Contender;
+import io.sentinelha.group.ProcessGroup;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What a planned failover costs those who write, side by side with redis-sentinel. */
+@Command(
+    name = "switchover",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Orders planned failovers of groups of one primary, two replicas and three supervisors, one"
+          + " group per contender, while several clients write as fast as they are answered. Counts"
+          + " the acknowledged writes that the new primary does not have, and takes the longest time"
+          + " in which no client was answered. Prints one JSON line per round and a summary."
+    })
+public final class SwitchoverBench implements Callable<Integer> {
+
+  /** More than any of these servers is silent for while it is well. */
+  private static final int DOWN_AFTER_MILLIS = 5_000;
+
+  @Spec private CommandSpec spec;
+
+  @Mixin private GroupOptions groups = new GroupOptions(DOWN_AFTER_MILLIS);
+
+  @Mixin private PlannedFailover planned = new PlannedFailover();
+
+  @Option(
+      names = "--writers",
+      converter = Positive.class,
+      description = "Clients that write at once (${DEFAULT-VALUE}).")
+  private int writers = 4;
+
+  @Option(
+      names = "--writes",
+      converter = Positive.class,
+      description =
+          "Acknowledged writes of a round at least, half of them before the order and half after"
+              + " the last client has moved (${DEFAULT-VALUE}).")
+  private int writes = 50_000;
+
+  SwitchoverBench() {}
+
+  /**
+   * One planned failover; times in milliseconds.
+   *
+   * @param outcome of the order
+   * @param moved from the order until every client wrote at the new primary
+   * @param follows from the order until the former primary followed the new one; negative if it had
+   *     to be told
+   * @param quiet the longest time without an answer before the order: what the machine costs
+   * @param pause the longest time without an answer from the order on
+   * @param lost acknowledged writes that the new primary does not have
+   * @param errors that the clients saw
+   */
+  record Round(
+      PlannedFailover.Outcome outcome,
+      double moved,
+      double follows,
+      double quiet,
+      double pause,
+      long written,
+      long lost,
+      Map<String, Long> errors)
+      implements Measured {
+
+    @Override
+    public Map<String, Object> figures() {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("answer", outcome.answer());
+      line.put("told_ms", outcome.toldMillis());
+      line.put("all_moved_ms", moved);
+      line.put("former_follows_ms", follows);
+      line.put("pause_before_ms", quiet);
+      line.put("pause_ms", pause);
+      line.put("written", written);
+      line.put("lost", lost);
+      line.put("errors", errors);
+      return line;
+    }
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    PrintWriter out = spec.commandLine().getOut();
+    Map<Contender, List<Round>> all = groups.byTurns(out, List.of(), this::round);
+    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
+    return all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved()) ? 0 : 1;
+  }
+
+  private Round round(Contender contender, ProcessGroup group, int number) throws IOException {
+    int former = group.primary().port;
+    long start = System.nanoTime();
+    try (Crew crew = new Crew(group, writers, "round" + number, 0)) {
+      crew.awaitMore(writes - writes / 2);
+      long ordered = System.nanoTime();
+      PlannedFailover.Outcome outcome = planned.carryOut(contender, group);
+      double follows = -1;
+      if (outcome.hasMoved()) {
+        if (FormerPrimary.isTakenBack(former, outcome.primary())) {
+          follows = Figures.millis(ordered, System.nanoTime());
+        }
+        crew.awaitAt(outcome.primary());
+      }
+      crew.awaitMore(writes / 2);
+      crew.finish();
+      return new Round(
+          outcome,
+          outcome.hasMoved() ? Figures.millis(ordered, crew.movedFrom(former, ordered)) : -1,
+          follows,
+          crew.longestPause(start, ordered),
+          crew.longestPause(ordered, System.nanoTime()),
+          crew.written(),
+          crew.missingOn(outcome.primary()),
+          crew.errors());
+    }
+  }
+
+  private void summarize(PrintWriter out, Contender contender, List<Round> all) {
+    List<Round> moved = all.stream().filter(r -> r.outcome.hasMoved()).toList();
+    out.printf(
+        "%n%s: %d rounds of %s, %d writers, data nodes: %s%n",
+        contender.label(), all.size(), planned.command(contender), writers, groups.dataNodes());
+    out.println("  longest pause of writes      " + Figures.of(moved, Round::pause));
+    out.println("  the same before the order    " + Figures.of(all, Round::quiet));
+    out.println("  order to last client moved   " + Figures.of(moved, Round::moved));
+    out.println("  order to former one follows  " + Figures.of(moved, Round::follows));
+    out.printf(
+        "  acknowledged writes lost     %d of %d%n",
+        all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
+    out.println(
+        "  errors that clients saw      " + Crew.sum(all.stream().map(Round::errors).toList()));
+    out.println("  rounds without a new primary " + (all.size() - moved.size()));
+    out.flush();
+  }
+}
