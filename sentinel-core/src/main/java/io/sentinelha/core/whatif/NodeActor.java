@@ -148,16 +148,20 @@ final class NodeActor implements Actor {
       long offset = last.map(this::offset).flatMap(NodeActor::known).orElse(0L);
       return Optional.of(
           new Event.FenceAnswered(
-              send.link(),
-              send.attempt(),
-              fence.up() ? Event.FenceOutcome.FENCED : Event.FenceOutcome.FOLLOWS,
-              fence.epoch(),
-              offset));
+              send.link(), send.attempt(), outcome(fence), fence.epoch(), offset));
     }
     if (request instanceof Request.KillScript) {
       return Optional.of(new Event.KillScriptAnswered(send.link(), send.attempt()));
     }
     throw new AssertionError("a replica is never asked " + request);
+  }
+
+  /** One that calls itself a primary cannot be cut off. */
+  private Event.FenceOutcome outcome(Request.FenceReplica fence) {
+    if (last.flatMap(NodeInfo::role).equals(Optional.of(Role.PRIMARY))) {
+      return Event.FenceOutcome.REFUSED;
+    }
+    return fence.up() ? Event.FenceOutcome.FENCED : Event.FenceOutcome.FOLLOWS;
   }
 
   private NodeInfo report(NodeInfo info, long now) {

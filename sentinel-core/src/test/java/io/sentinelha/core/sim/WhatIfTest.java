@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
@@ -345,5 +346,21 @@ final class WhatIfTest {
 
     assertThat(forecast.outcome()).isEqualTo(outcome);
     assertThat(forecast.voters()).isEqualTo(atLeast);
+  }
+
+  @Test
+  void aStrayPrimaryKeepsALosslessGroupFromFailingOver() {
+    World world = World.of(1, 3, 2, SETTINGS.withWriteSafety(WriteSafety.LOSSLESS));
+    world.addClient(PRIMARY, true, 100);
+    world.run(15_000);
+    assertThat(forecast(world, world.supervisor(1)).isFailover()).isTrue();
+    world.data(2).follow(Optional.empty());
+    world.run(1_000);
+    world.data(1).kill();
+    world.run(10_000);
+    world.until("an attempt has ended", () -> !world.supervisor(1).isFailingOver(PRIMARY), 5_000);
+
+    assertThat(world.allName(world.data(1))).isTrue();
+    assertThat(forecast(world, world.supervisor(1)).isFailover()).isFalse();
   }
 }
