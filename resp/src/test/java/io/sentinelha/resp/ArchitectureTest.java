@@ -25,7 +25,12 @@ final class ArchitectureTest {
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(
-            "java..", "io.netty..", "org.slf4j..", "org.jspecify..", "io.sentinelha.resp..")
+            "java..",
+            "javax.net.ssl",
+            "io.netty..",
+            "org.slf4j..",
+            "org.jspecify..",
+            "io.sentinelha.resp..")
         .check(OURS);
   }
 
@@ -43,7 +48,7 @@ final class ArchitectureTest {
     List<String> server = with(below, "io.sentinelha.resp.server..");
     List<String> files = with(server, "io.sentinelha.resp.lines");
     assertUses("io.sentinelha.resp.acl", files);
-    assertUses("io.sentinelha.resp.net", files);
+    assertUses("io.sentinelha.resp.net", with(files, "javax.net.ssl"));
     assertUses("io.sentinelha.resp.command", with(server, "io.sentinelha.resp.acl"));
   }
 
