@@ -65,7 +65,7 @@ public final class Executor extends Dispatcher implements Execution {
   protected void accept(Client client, Command command, Args args) {
     DataSession session = DataSession.of(client);
     List<Queued> queue = session.queue;
-    if (queue != null && isExec(command) && !HeapRoom.carries(session.queuedBytes)) {
+    if (queue != null && isExec(command) && !HeapRoom.OF_PROCESS.carries(session.queuedBytes)) {
       refuse(client, command, CommandError.TOO_MUCH_AT_ONCE); // The heap has filled meanwhile.
       return;
     }
@@ -75,7 +75,7 @@ public final class Executor extends Dispatcher implements Execution {
     }
     if (!session.queueBroken && !session.watchedChanged) { // Else EXEC runs nothing anyway.
       session.queuedBytes += args.size() + FRAME_BYTES * args.count();
-      if (!HeapRoom.carries(session.queuedBytes)) {
+      if (!HeapRoom.OF_PROCESS.carries(session.queuedBytes)) {
         queue.clear();
         session.queuedBytes = 0;
         refuse(client, command, CommandError.TOO_MUCH_AT_ONCE);

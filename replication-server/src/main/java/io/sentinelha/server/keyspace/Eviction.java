@@ -157,7 +157,7 @@ public final class Eviction {
 
   /** Refuses what would need so many bytes at once, if the runtime does not have them. */
   public void requireHeap(long bytes) {
-    if (memory.used() + bytes > heapBytes || !HeapRoom.has(bytes)) {
+    if (memory.used() + bytes > heapBytes || !HeapRoom.OF_PROCESS.has(bytes)) {
       throw HEAP_FULL;
     }
   }

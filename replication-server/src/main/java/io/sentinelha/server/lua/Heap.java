@@ -27,7 +27,7 @@ public final class Heap {
   }
 
   static void check(long bytes) {
-    if (bytes > LARGEST_BYTES || !HeapRoom.has(bytes)) {
+    if (bytes > LARGEST_BYTES || !HeapRoom.OF_PROCESS.has(bytes)) {
       throw new LuaError("not enough memory", 0);
     }
   }

@@ -135,7 +135,7 @@ final class ScriptRun {
       engine.eviction().requireReserve();
     }
     boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
-    if (adds && !HeapRoom.carries(engine.propagator().pendingBytes() - pendingBefore)) {
+    if (adds && !HeapRoom.OF_PROCESS.carries(engine.propagator().pendingBytes() - pendingBefore)) {
       throw CommandError.TOO_MUCH_AT_ONCE;
     }
   }

@@ -133,7 +133,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     int before = leftover.length();
     // Requests that wait are carried out one by one; only their buffer doubles.
     int atOnce = from.isHeldUp() || congested || yielded ? before / 2 : before;
-    if (before > 0 && !HeapRoom.carries(Math.max(atOnce, reader.wanted()))) {
+    if (before > 0 && !HeapRoom.OF_PROCESS.carries(Math.max(atOnce, reader.wanted()))) {
       refuseForRoom(from);
       return;
     }

@@ -3,6 +3,20 @@ package io.sentinelha.resp.server;
 /** Tells whether the Java heap has room for something large. One that runs out ends the process. */
 public final class HeapRoom {
 
+  /** One for all servers of a process: they share the heap, and a collection stops them all. */
+  public static final HeapRoom OF_PROCESS = new HeapRoom(new JavaHeap());
+
+  /** What is asked of the runtime. */
+  interface Heap {
+    long usedBytes();
+
+    long maxBytes();
+
+    void collect();
+
+    long nanoTime();
+  }
+
   /** Less than this is taken without asking. */
   private static final long LARGE_BYTES = 256 << 10;
 
@@ -19,42 +33,71 @@ public final class HeapRoom {
 
   private static final int RESTS_PER_COLLECTION = 4;
 
+  private final Heap heap;
+
   /**
    * Nobody is served during a collection, so one that was in vain is not repeated soon for as much.
    */
-  private static volatile long restsUntilNanos = System.nanoTime();
+  private volatile long restsUntilNanos;
 
-  private static volatile long refusedBytes;
+  private volatile long refusedBytes;
 
-  private HeapRoom() {}
+  HeapRoom(Heap heap) {
+    this.heap = heap;
+    restsUntilNanos = heap.nanoTime();
+  }
 
   /** Whether writes of so many bytes can be carried out and passed on in one piece. */
-  public static boolean carries(long bytes) {
+  public boolean carries(long bytes) {
     return bytes < LARGE_BYTES || (bytes <= MOST_BYTES && has(COPIES_OF_A_WRITE * bytes));
   }
 
   /** Whether so many bytes more can be had; waits for the collector if that is in doubt. */
-  public static boolean has(long bytes) {
+  public boolean has(long bytes) {
     if (shareWith(bytes) <= COLLECTED_FROM) {
       return true;
     }
-    long began = System.nanoTime();
-    if (bytes > Runtime.getRuntime().maxMemory() * REFUSED_FROM
+    long began = heap.nanoTime();
+    if (bytes > heap.maxBytes() * REFUSED_FROM
         || (bytes >= refusedBytes && began - restsUntilNanos < 0)) {
       return false;
     }
-    System.gc();
-    long took = System.nanoTime() - began;
+    heap.collect();
+    long ended = heap.nanoTime();
     boolean hasRoom = shareWith(bytes) <= REFUSED_FROM;
     if (!hasRoom) {
       refusedBytes = Math.max(bytes, LARGE_BYTES);
-      restsUntilNanos = System.nanoTime() + RESTS_PER_COLLECTION * took;
+      restsUntilNanos = ended + RESTS_PER_COLLECTION * (ended - began);
     }
     return hasRoom;
   }
 
-  private static double shareWith(long bytes) {
-    Runtime runtime = Runtime.getRuntime();
-    return (double) (runtime.totalMemory() - runtime.freeMemory() + bytes) / runtime.maxMemory();
+  private double shareWith(long bytes) {
+    return (double) (heap.usedBytes() + bytes) / heap.maxBytes();
+  }
+
+  private static final class JavaHeap implements Heap {
+
+    private final Runtime runtime = Runtime.getRuntime();
+
+    @Override
+    public long usedBytes() {
+      return runtime.totalMemory() - runtime.freeMemory();
+    }
+
+    @Override
+    public long maxBytes() {
+      return runtime.maxMemory();
+    }
+
+    @Override
+    public void collect() {
+      runtime.gc();
+    }
+
+    @Override
+    public long nanoTime() {
+      return System.nanoTime();
+    }
   }
 }

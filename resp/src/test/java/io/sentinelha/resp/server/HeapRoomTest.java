@@ -1,0 +1,89 @@
+package io.sentinelha.resp.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+/** When the collector is waited for, with a heap of 1,000 MiB whose collections take 100 ns. */
+final class HeapRoomTest {
+
+  private static final long MIB = 1 << 20;
+
+  private final ModelHeap heap = new ModelHeap();
+  private final HeapRoom room = new HeapRoom(heap);
+
+  @Test
+  void garbageIsCollectedOnlyWhenItIsInTheWay() {
+    heap.garbage = 800 * MIB;
+
+    assertThat(room.has(50 * MIB)).isTrue();
+    assertThat(heap.collections).isZero();
+    assertThat(room.has(200 * MIB)).isTrue();
+    assertThat(heap.collections).isOne();
+  }
+
+  @Test
+  void whatCanNeverFitCostsNoCollection() {
+    assertThat(room.has(950 * MIB)).isFalse();
+    assertThat(heap.collections).isZero();
+  }
+
+  @Test
+  void aCollectionInVainIsNotRepeatedAtOnce() {
+    heap.live = 800 * MIB;
+    assertThat(room.has(200 * MIB)).isFalse();
+
+    heap.now += 399;
+    assertThat(room.has(200 * MIB)).isFalse();
+    assertThat(heap.collections).isOne();
+
+    heap.now++;
+    heap.garbage = heap.live;
+    heap.live = 0;
+    assertThat(room.has(200 * MIB)).isTrue();
+  }
+
+  @Test
+  void aRefusalDoesNotStandForLess() {
+    heap.live = 800 * MIB;
+    assertThat(room.has(200 * MIB)).isFalse();
+
+    heap.garbage = 100 * MIB;
+    assertThat(room.has(10 * MIB)).isTrue();
+  }
+
+  @Test
+  void aWriteNeedsRoomForItsCopies() {
+    assertThat(room.carries(150 * MIB)).isTrue();
+    assertThat(room.carries(200 * MIB)).isFalse();
+  }
+
+  private static final class ModelHeap implements HeapRoom.Heap {
+    long live;
+    long garbage;
+    long now;
+    int collections;
+
+    @Override
+    public long usedBytes() {
+      return live + garbage;
+    }
+
+    @Override
+    public long maxBytes() {
+      return 1000 * MIB;
+    }
+
+    @Override
+    public void collect() {
+      garbage = 0;
+      now += 100;
+      collections++;
+    }
+
+    @Override
+    public long nanoTime() {
+      return now;
+    }
+  }
+}
