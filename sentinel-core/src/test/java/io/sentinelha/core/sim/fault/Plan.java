@@ -94,7 +94,8 @@ public record Plan(
   /** In so many worlds, one promises that no acknowledged write is lost. */
   private static final int SEEDS_PER_PROMISE = 5;
 
-  private static boolean isLossless(long seed) {
+  /** Whether the world of a seed makes that promise. */
+  public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_PROMISE == 2;
   }
 

@@ -14,14 +14,14 @@ import java.util.stream.LongStream;
 /** Looks for every mutation, seed by seed from 1, until a rule is broken. */
 public final class Hunt {
 
-  static final int MAX_SEEDS = 2_000;
+  static final int MAX_WORLDS = 2_000;
 
   private Hunt() {}
 
   /**
    * What was found of one mutation.
    *
-   * @param seed the first seed that found it; empty when none of {@link #MAX_SEEDS} did
+   * @param seed the first seed that found it; empty when none of {@link #MAX_WORLDS} did
    * @param caughtBy the rule that was broken
    */
   record Catch(Mutation mutation, Optional<Long> seed, String caughtBy) {
@@ -35,10 +35,9 @@ public final class Hunt {
 
   private static Catch hunt(Mutation mutation, long firstGuess) {
     Mutant mutant = Mutant.of(mutation);
-    for (long seed :
-        LongStream.concat(LongStream.of(firstGuess), LongStream.rangeClosed(1, MAX_SEEDS))
-            .distinct()
-            .toArray()) {
+    LongStream inARow =
+        LongStream.iterate(1, seed -> seed + 1).filter(mutation::isTriedBy).limit(MAX_WORLDS);
+    for (long seed : LongStream.concat(LongStream.of(firstGuess), inARow).distinct().toArray()) {
       Optional<String> rule = mutant.brokenRule(seed);
       // What is broken without the mutation, too, says nothing about it.
       if (rule.isPresent() && isSound(mutation, seed)) {

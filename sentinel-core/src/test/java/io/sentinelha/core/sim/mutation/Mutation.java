@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.sim.fault.Plan;
 import java.util.List;
 
 /**
@@ -35,6 +36,11 @@ record Mutation(
   /** Whether members that come and go find it, rather than masters that die. */
   boolean isOfCluster() {
     return type.startsWith(QUORUM + "roster.");
+  }
+
+  /** Whether the world of a seed runs the code that is changed. */
+  boolean isTriedBy(long seed) {
+    return !type.equals(ENGINE + "failover.Lossless") || Plan.isLossless(seed);
   }
 
   /** All of them. */
