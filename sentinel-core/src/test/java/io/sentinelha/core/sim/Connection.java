@@ -56,6 +56,11 @@ public final class Connection {
     return closed;
   }
 
+  /** Whether the client has no reason to think that it is over. */
+  public boolean seemsOpen() {
+    return !closed && !buried;
+  }
+
   /** The client has heard that it is over. */
   void bury() {
     buried = true;

@@ -226,6 +226,8 @@ public abstract class Member extends Host {
         observer.asked(this, question);
       } else if (request instanceof Request.ChangeRole order) {
         observer.ordered(this, (DataServer) connection.server, order);
+      } else if (request instanceof Request.PauseWrites pause) {
+        observer.paused(connection, pause);
       }
     }
     if (request instanceof Request.ChangeRole order && world.journal.writesLines()) {

@@ -24,6 +24,9 @@ public interface Observer {
   /** A supervisor orders a data node to change its role. */
   default void ordered(Member who, DataServer node, Request.ChangeRole order) {}
 
+  /** A supervisor has a data node hold writes back, or go on with them. */
+  default void paused(Connection over, Request.PauseWrites pause) {}
+
   /** A supervisor sends a client to a primary. */
   default void directed(Member who, String group, Endpoint to) {}
 

@@ -199,8 +199,14 @@ record Mutation(
               "return cutOff(primary, epoch).size() >= needed(primary);",
               "return primary.replicas().stream().filter(r -> !r.isDown()).count() >= needed(primary);"),
           engine(
+              "a pause is not ended",
+              "a switchover that is given up ends its pause",
+              "failover.PlannedFailover",
+              "    pause(ctx, primary, from, 0);\n",
+              ""),
+          engine(
               "a pause outlives its switchover",
-              "nobody leads while the primary is not objectively down",
+              "a switchover that is given up ends its pause",
               "failover.Switchover",
               "      PlannedFailover.stop(ctx, primary);\n",
               ""),
