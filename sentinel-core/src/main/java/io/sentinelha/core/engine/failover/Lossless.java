@@ -91,12 +91,14 @@ public final class Lossless {
   /**
    * Whether a replica may have a write that the others lack. Not if the primary's process has
    * ended, the replica was gone already when it last reported, without it, and another has all that
-   * the primary had then. A primary that is only cut off may have met the replica again since.
+   * the primary had then. A primary that is only cut off may have met the replica again since, and
+   * a report from before its promotion tells of no replicas at all.
    */
   private static boolean mayHaveTheLast(WatchedPrimary primary, DataNode replica) {
     DataNode leading = primary.node();
     boolean wasGone =
         leading.link.isRefused()
+            && leading.hasLed
             && replica.isDown()
             && replica.link.view().lastValidReply() < leading.infoAt
             && !leading.attached.contains(replica.address);
@@ -202,11 +204,18 @@ public final class Lossless {
     History own = replica.history.get();
     String stream = primary.node().history.get().id();
     return own.id().equals(stream)
-        ? primary.node().follows.equals(Optional.of(replica.address))
+        ? hasSteppedDownFor(replica)
         : own.previousId().equals(stream)
             && primary.nodes().stream()
                 .filter(node -> node != replica && node != primary.node())
                 .allMatch(node -> isCoveredBy(own, node));
+  }
+
+  /** Whom the primary followed before its own promotion is its predecessor, and does not count. */
+  private static boolean hasSteppedDownFor(DataNode replica) {
+    DataNode leading = replica.primary.node();
+    return leading.reportedRole == Role.REPLICA
+        && leading.follows.equals(Optional.of(replica.address));
   }
 
   private static boolean isCoveredBy(History successor, DataNode node) {
