@@ -1,0 +1,136 @@
+package io.sentinelha.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.Await;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Processes die in the middle of a switchover on redis-server, under a writer. A sample: the
+ * simulation's SwitchoverTest has every fault at every moment.
+ */
+final class SwitchoverFaultsTest {
+
+  /** Also the length of the pause; in half of it the target must have caught up. */
+  private static final int DOWN_AFTER_MILLIS = 4_000;
+
+  private static final int PATIENCE_MILLIS = 60_000;
+  private static final int STEADY_WRITES = 100;
+
+  private ProcessGroup group;
+  private SentinelWriter writer;
+  private ServerProcess leader;
+  private ServerProcess former;
+  private ServerProcess target;
+  private RespClient operator;
+
+  @BeforeEach
+  void start(@TempDir Path folder) throws IOException {
+    group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder);
+    writer = new SentinelWriter(group, "key", Duration.ofMillis(1));
+    leader = group.supervisors().get(0);
+    former = group.primary();
+    target = group.servers().get(1);
+    operator = group.connect(leader);
+    awaitWrites();
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    writer.close();
+    group.close();
+    operator.close();
+  }
+
+  @Test
+  void theTargetDiesWhileWritesWait() throws IOException, InterruptedException {
+    holdInThePause();
+    target.kill();
+
+    assertThat(RespClient.text(operator.receive(PATIENCE_MILLIS))).startsWith("ABORTED");
+    assertThat(survivingMaster()).isSameAs(former);
+  }
+
+  @Test
+  void theMasterDiesWhileWritesWait() throws IOException, InterruptedException {
+    holdInThePause();
+    former.kill();
+    target.resume();
+
+    assertThat(survivingMaster()).isNotSameAs(former);
+  }
+
+  @Test
+  void allSupervisorsDieWhileWritesWait() throws IOException, InterruptedException {
+    holdInThePause();
+    for (ServerProcess supervisor : group.supervisors()) {
+      supervisor.kill();
+    }
+    target.resume();
+
+    try (RespClient client = group.connect(former)) {
+      client.send("SET", "unsupervised", "written");
+      assertThat(RespClient.text(client.receive(PATIENCE_MILLIS))).isEqualTo("OK");
+    }
+    for (ServerProcess supervisor : group.supervisors()) {
+      supervisor.restart();
+    }
+    assertThat(survivingMaster()).isSameAs(former);
+  }
+
+  @Test
+  void theLeaderDiesBehindThePromotion() throws IOException, InterruptedException {
+    operator.call("SENTINEL", "SIMULATE-FAILURE", "crash-after-promotion");
+    order();
+    leader.waitForEnd(PATIENCE_MILLIS / 1_000);
+
+    assertThat(leader.output()).contains("+promoted-slave");
+    assertThat(survivingMaster()).isIn(former, target);
+  }
+
+  /** A target that hangs does not catch up, so the switchover stays at that step. */
+  private void holdInThePause() throws IOException, InterruptedException {
+    target.pause();
+    order();
+    try (RespClient client = group.connect(former)) {
+      Await.until(
+          "the writer waits",
+          PATIENCE_MILLIS,
+          () -> !"0".equals(RespClient.info(client.call("INFO")).get("blocked_clients")));
+    }
+  }
+
+  private void order() throws IOException {
+    operator.send(
+        "SENTINEL", "SWITCHOVER", ProcessGroup.NAME, "TO", target.host(), "" + target.port);
+  }
+
+  /**
+   * Writes go on without the dead. When those are back, all follow one master, which has every
+   * write that was acknowledged.
+   */
+  private ServerProcess survivingMaster() throws IOException, InterruptedException {
+    awaitWrites();
+    group.heal();
+    awaitWrites();
+    writer.close();
+    assertThat(writer.missingOn(group.primary())).isEmpty();
+    return group.primary();
+  }
+
+  private void awaitWrites() {
+    int enough = writer.count() + STEADY_WRITES;
+    Await.until("writes go on", PATIENCE_MILLIS, () -> writer.count() >= enough);
+  }
+}
