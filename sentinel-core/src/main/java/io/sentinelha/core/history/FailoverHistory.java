@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The last failovers, in memory and in a file. Whoever tells of one does not wait: rendering and
- * writing are done on a thread of their own, and what comes while the disk is busy becomes one
- * write.
+ * writing are done a little later, on a thread of their own. A reader that comes before that
+ * renders what waits, so it sees all that was told, unless many primaries fail at once.
  */
 public final class FailoverHistory implements AutoCloseable {
 
@@ -44,6 +44,10 @@ public final class FailoverHistory implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger("sentinel");
   private static final long REST_MILLIS = 500;
   private static final long LONGEST_END_MILLIS = 200;
+
+  /** Readers run on threads that answer everybody else, too. */
+  private static final int MOST_RENDERED_BY_READER = 20;
+
   private static final String ACCOUNTS = "accounts";
 
   /** Since 2 a loss says what its figure is worth; see {@link FirstForm}. */
@@ -58,14 +62,18 @@ public final class FailoverHistory implements AutoCloseable {
   private final Lock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
   private final Map<String, Told> waiting = new LinkedHashMap<>();
+  private boolean isUnsaved;
   private boolean closed;
 
-  /** Of the writing thread alone, oldest first; before the start, of the one that starts it. */
+  /**
+   * Held for one account at a time, and taken before {@link #lock}. Fair, or readers would wait.
+   */
+  private final Lock rendering = new ReentrantLock(true);
+
+  /** Oldest first; used with {@link #rendering} from the start on. */
   private final List<Entry> entries = new ArrayList<>();
 
   private boolean failing;
-
-  private volatile List<Entry> shown = List.of();
 
   /**
    * @param offset the time of day minus the engine's moment, in milliseconds
@@ -78,12 +86,14 @@ public final class FailoverHistory implements AutoCloseable {
 
   /** Reads what an earlier life left, and begins to write. Never fails. */
   public void start() {
+    rendering.lock();
     try {
       file.read().ifPresent(this::load);
     } catch (IOException e) {
       setAside(String.valueOf(e.getMessage())); // Or the next write would replace it.
+    } finally {
+      rendering.unlock();
     }
-    show();
     thread.start();
   }
 
@@ -123,6 +133,7 @@ public final class FailoverHistory implements AutoCloseable {
     lock.lock();
     try {
       waiting.put(account.id(), new Told(account, offset.getAsLong()));
+      isUnsaved = true;
       changed.signal();
     } finally {
       lock.unlock();
@@ -149,7 +160,7 @@ public final class FailoverHistory implements AutoCloseable {
 
   private List<Entry> of(String primary) {
     List<Entry> all = new ArrayList<>();
-    for (Entry entry : shown) {
+    for (Entry entry : rendered(MOST_RENDERED_BY_READER)) {
       if (entry.primary().equals(primary)) {
         all.add(entry);
       }
@@ -160,28 +171,60 @@ public final class FailoverHistory implements AutoCloseable {
 
   private void run() {
     try {
-      for (List<Told> told = next(); !told.isEmpty(); told = next()) {
-        told.forEach(this::add);
-        trim();
-        show();
-        rest(); // The disk has votes and addresses to save at this moment; this can wait.
-        save();
+      while (awaitNews()) {
+        save(rendered(Integer.MAX_VALUE));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // Told to stop by whoever stops the process.
     }
   }
 
-  /** What was told meanwhile; empty when closed and nothing waits. */
-  private List<Told> next() throws InterruptedException {
+  /** False when closed and all is saved. */
+  private boolean awaitNews() throws InterruptedException {
     lock.lock();
     try {
-      while (waiting.isEmpty() && !closed) {
+      while (!isUnsaved && !closed) {
         changed.await();
       }
-      List<Told> told = List.copyOf(waiting.values());
-      waiting.clear();
-      return told;
+      rest();
+      boolean hasNews = isUnsaved;
+      isUnsaved = false;
+      return hasNews;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** All entries, when at most so many of the accounts that wait have been added. */
+  private List<Entry> rendered(int most) {
+    int left = most;
+    while (left > 0 && renderNext()) {
+      left--;
+    }
+    rendering.lock();
+    try {
+      trim();
+      return List.copyOf(entries);
+    } finally {
+      rendering.unlock();
+    }
+  }
+
+  private boolean renderNext() {
+    rendering.lock();
+    try {
+      Optional<Told> next = withdrawOldest();
+      next.ifPresent(this::add);
+      return next.isPresent();
+    } finally {
+      rendering.unlock();
+    }
+  }
+
+  private Optional<Told> withdrawOldest() {
+    lock.lock();
+    try {
+      return waiting.keySet().stream().findFirst().map(waiting::remove);
     } finally {
       lock.unlock();
     }
@@ -237,13 +280,9 @@ public final class FailoverHistory implements AutoCloseable {
     entries.subList(0, gone).clear();
   }
 
-  private void show() {
-    shown = List.copyOf(entries);
-  }
-
-  private void save() {
+  private void save(List<Entry> all) {
     try {
-      file.write(content());
+      file.write(content(all));
       if (failing) {
         failing = false;
         log.info("+failover-history-saved");
@@ -256,27 +295,25 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  private byte[] content() {
+  private static byte[] content(List<Entry> all) {
     StringBuilder text = new StringBuilder("{\"version\":").append(VERSION);
     text.append(",\"").append(ACCOUNTS).append("\":[\n");
     String separator = "";
-    for (Entry entry : entries) {
+    for (Entry entry : all) {
       text.append(separator).append(entry.json());
       separator = ",\n";
     }
     return text.append("\n]}\n").toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Then a thousand primaries that die together are a few writes, too, not a thousand. */
+  /**
+   * Leaves processors and disk to the failover that is being told of, for which clients wait. A
+   * thousand primaries that die together are a few writes then, too. Called with the lock.
+   */
   private void rest() throws InterruptedException {
-    lock.lock();
-    try {
-      long left = TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
-      while (!closed && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-    } finally {
-      lock.unlock();
+    long left = TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
+    while (!closed && left > 0) {
+      left = changed.awaitNanos(left);
     }
   }
 

@@ -142,6 +142,21 @@ final class FailoverHistoryTest {
   }
 
   @Test
+  void aReaderSeesWhatWasToldJustNowAndItIsSavedAllTheSame() throws Exception {
+    try (FailoverHistory history = open()) {
+      history.take(account("orders", 1));
+      assertThat(ids(history, "orders")).containsExactly("orders:1");
+      history.take(account("orders", 2));
+      assertThat(ids(history, "orders")).containsExactly("orders:2", "orders:1");
+    }
+    awaitWriter();
+
+    try (FailoverHistory again = open()) {
+      assertThat(ids(again, "orders")).containsExactly("orders:2", "orders:1");
+    }
+  }
+
+  @Test
   void laterNewsOfAnAttemptTakeThePlaceOfEarlierOnes() throws Exception {
     remember(account("orders", 1, Account.Outcome.UNDER_WAY), account("orders", 1));
     try (FailoverHistory again = open()) {
