@@ -330,13 +330,16 @@ public final class ReplicaSelection {
     };
   }
 
-  /** Whether it is a primary of earlier days: a replica has more, and did not lead to it. */
+  /**
+   * Whether it is a primary of earlier days: a replica that could take over has more, and did not
+   * lead to it.
+   */
   private static boolean isLeftBehind(DataNode node) {
     Optional<String> before = node.history.map(History::previousId);
     return node.reportedRole == Role.PRIMARY
         && node.primary.replicas().stream()
             .filter(r -> !r.isDown() && r.reportedRole == Role.REPLICA && r.keys.orElse(0) > 0)
-            .filter(r -> !r.history.map(History::id).equals(before))
+            .filter(r -> r.priority > 0 && !r.history.map(History::id).equals(before))
             .anyMatch(r -> r.offset > node.offset || node.keys.equals(OptionalLong.of(0)));
   }
 

@@ -88,10 +88,11 @@ final class SimulationTest {
 
   /**
    * A restart that is seen only after the promotion; two orders that cross; equal data under
-   * different orders; a stream that only replicas tell of; a stray primary that has it all.
+   * different orders; a stream that only replicas tell of; a stray primary that has it all; a
+   * former primary that only a replica of priority 0 is ahead of.
    */
   @ParameterizedTest
-  @ValueSource(longs = {177_812, 305_719, 333_011, 251_200, 575_913})
+  @ValueSource(longs = {177_812, 305_719, 333_011, 251_200, 575_913, 785_958})
   void aGroupEndsWithTheRightPrimaryAfterConfusion(long seed) {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
