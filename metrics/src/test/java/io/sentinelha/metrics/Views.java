@@ -101,7 +101,8 @@ final class Views {
         false,
         false,
         false,
-        OptionalLong.empty());
+        OptionalLong.empty(),
+        false);
   }
 
   private static PeerView peer(int port, long downSince) {

@@ -153,6 +153,7 @@ public record SupervisorView(
    * @param isLoading whether it is reading its data from disk
    * @param isInCluster whether it refuses to be told whom to follow
    * @param keys how many it holds; empty when it does not say
+   * @param hasFollowed whether it was seen up to date with a primary, be it before a restart
    */
   public record NodeView(
       Endpoint address,
@@ -179,7 +180,8 @@ public record SupervisorView(
       boolean isIncomplete,
       boolean isLoading,
       boolean isInCluster,
-      OptionalLong keys) {
+      OptionalLong keys,
+      boolean hasFollowed) {
 
     public boolean isDown() {
       return downSince >= 0;

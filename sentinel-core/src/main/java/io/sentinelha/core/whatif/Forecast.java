@@ -117,7 +117,7 @@ public record Forecast(
       case NO_GOOD_REPLICA ->
           no + (replicas.isEmpty() ? "no replica is known" : "no replica is fit");
       case NOT_IN_TIME -> no + "it would not be done within the failover timeout";
-      case PAUSED -> no + "failovers are paused (SENTINEL MASTER shows why and how long)";
+      case PAUSED -> no + "failovers are held back (SENTINEL MASTER shows why and how long)";
       case UNDER_WAY -> "is being failed over now";
     };
   }

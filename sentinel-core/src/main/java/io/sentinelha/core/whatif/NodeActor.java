@@ -30,6 +30,7 @@ final class NodeActor implements Actor {
   private final Endpoint dead;
   private final long connectedOffset;
   private final Event.Cause end;
+  private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
 
   private NodeActor(
@@ -70,22 +71,29 @@ final class NodeActor implements Actor {
     boolean alive = Actor.answers(node.link(), node.isDown(), settings.downAfterMillis(), liveNow);
     long age = liveNow - node.infoAt();
     boolean reports = node.infoAt() >= 0 && age <= REPORTS_EXPECTED_WITHIN * infoPeriod;
-    return new NodeActor(
-        alive, reports, lastInfo(node), age, dead, furthest.of(node), Event.Cause.UNREACHABLE);
+    NodeActor actor =
+        new NodeActor(
+            alive, reports, lastInfo(node), age, dead, furthest.of(node), Event.Cause.UNREACHABLE);
+    if (reports && node.hasFollowed() && !node.replicationUp()) {
+      actor.earlier = Optional.of(infoOf(node, Optional.of(dead), true));
+    }
+    return actor;
   }
 
   private static Optional<NodeInfo> lastInfo(NodeView node) {
-    return node.infoAt() < 0 ? Optional.empty() : Optional.of(infoOf(node));
+    return node.infoAt() < 0
+        ? Optional.empty()
+        : Optional.of(infoOf(node, node.follows(), node.replicationUp()));
   }
 
-  private static NodeInfo infoOf(NodeView node) {
+  private static NodeInfo infoOf(NodeView node, Optional<Endpoint> follows, boolean isLinked) {
     return new NodeInfo(
         Optional.of(node.runId()),
         Optional.of(node.reportedRole()),
         List.of(), // All of them are known already.
         node.linkDownMillis() / MILLIS_PER_SECOND,
-        node.follows(),
-        Optional.of(node.replicationUp()),
+        follows,
+        Optional.of(isLinked),
         OptionalInt.of(node.priority()),
         OptionalLong.of(node.offset()),
         Optional.of(node.announced()),
@@ -117,6 +125,14 @@ final class NodeActor implements Actor {
   /** What it said last, unchanged; empty when it never reported. */
   Optional<NodeInfo> lastReport() {
     return last;
+  }
+
+  /**
+   * A report from when it still followed, for one that has lost its link. After a start from a file
+   * that names no history, nothing else says whose data it has.
+   */
+  Optional<NodeInfo> earlierReport() {
+    return earlier;
   }
 
   @Override

@@ -275,6 +275,9 @@ final class Rehearsal {
 
   private void connect(Effect.Open order) {
     plan(0, new Event.ChannelOpened(order.link(), order.kind(), order.attempt(), ""));
+    if (actorOf.get(order.link()) instanceof NodeActor node && node.earlierReport().isPresent()) {
+      plan(0, new Event.InfoAnswered(order.link(), order.attempt(), node.earlierReport()));
+    }
   }
 
   /** What the engine says tells how far it came. */

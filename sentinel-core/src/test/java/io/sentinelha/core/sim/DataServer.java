@@ -60,6 +60,9 @@ public final class DataServer extends Host {
   /** It cannot save, so it refuses writes and pings, and takes everything else. */
   public boolean cannotSave;
 
+  /** It was started from a file that names no history, as redis-server's append-only file. */
+  boolean isNameless;
+
   public int promotions;
 
   DataServer(World world, String group, String name, Endpoint address, Optional<Endpoint> follows) {
@@ -431,6 +434,7 @@ public final class DataServer extends Host {
   NodeInfo info() {
     List<Endpoint> replicas = isPrimary() ? replication.attached() : List.of();
     boolean replica = follows.isPresent();
+    History history = isNameless ? new History(runId, "", 0, -1) : data.history();
     return new NodeInfo(
         Optional.of(runId),
         Optional.of(replica ? Role.REPLICA : Role.PRIMARY),
@@ -439,10 +443,10 @@ public final class DataServer extends Host {
         follows,
         replica ? Optional.of(replication.isUp()) : Optional.empty(),
         replica ? OptionalInt.of(priority) : OptionalInt.empty(),
-        replica ? OptionalLong.of(data.offset()) : OptionalLong.empty(),
+        replica ? OptionalLong.of(isNameless ? 0 : data.offset()) : OptionalLong.empty(),
         Optional.empty(),
         false,
-        Optional.of(data.history()),
+        Optional.of(history),
         guard.isOn() ? OptionalInt.of(goodReplicas()) : OptionalInt.empty(),
         "",
         false,

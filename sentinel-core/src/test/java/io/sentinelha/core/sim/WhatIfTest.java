@@ -349,6 +349,24 @@ final class WhatIfTest {
   }
 
   @Test
+  void aReplicaThatHasFollowedIsFitAfterAStartFromAFileWithoutHistory() {
+    World world = World.of(1, 3, 1, SETTINGS);
+    world.addClient(PRIMARY, true, 100);
+    world.run(25_000);
+    DataServer replica = world.data(2);
+    replica.kill();
+    world.data(1).kill();
+    replica.isNameless = true;
+    replica.restart();
+    world.run(5_000);
+
+    Forecast forecast = forecast(world, world.supervisor(1));
+
+    assertThat(reasons(forecast).get(replica.address)).doesNotContain("not this primary's");
+    world.until("it takes over", replica::isPrimary, 60_000);
+  }
+
+  @Test
   void aStrayPrimaryKeepsALosslessGroupFromFailingOver() {
     World world = World.of(1, 3, 2, SETTINGS.withWriteSafety(WriteSafety.LOSSLESS));
     world.addClient(PRIMARY, true, 100);

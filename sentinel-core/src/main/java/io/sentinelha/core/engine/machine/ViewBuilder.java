@@ -113,7 +113,8 @@ final class ViewBuilder {
         node.isIncomplete,
         node.isLoading,
         node.isInCluster,
-        node.keys);
+        node.keys,
+        node.hasFollowed);
   }
 
   private static String stageName(Reconfiguration stage) {
