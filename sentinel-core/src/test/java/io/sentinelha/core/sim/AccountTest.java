@@ -161,6 +161,20 @@ final class AccountTest {
   }
 
   @Test
+  void aSwitchoverTellsOfTheVotesThatItNeeded() {
+    World world = acquainted(5);
+    world
+        .supervisor(2)
+        .ask(id -> new Event.Switchover(id, PRIMARY, Optional.empty(), 5_000), reply -> {});
+    awaitMove(world);
+
+    assertThat(last(world.supervisor(2)).timeline())
+        .filteredOn(moment -> moment.what() == What.ELECTED)
+        .singleElement()
+        .satisfies(moment -> assertThat(moment.details()).contains("of 3"));
+  }
+
+  @Test
   void writesThatNoReplicaHadAreCounted() {
     World world = acquainted(6);
     world.network.cut(world.data(1), world.data(2));

@@ -212,7 +212,8 @@ public final class Chronicle implements FailoverObserver {
   public void elected() {
     standing = Standing.LEADER;
     leader = Optional.of(ctx.myId);
-    note(What.ELECTED, ctx.myId, forced ? "ordered: no votes needed" : tally(ctx.myId));
+    boolean isAlone = forced && !primary.needsVotesWhenOrdered();
+    note(What.ELECTED, ctx.myId, isAlone ? "ordered: no votes needed" : tally(ctx.myId));
     handOut();
   }
 

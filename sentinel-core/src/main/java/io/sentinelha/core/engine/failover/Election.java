@@ -73,18 +73,13 @@ public final class Election {
    */
   static void stand(Context ctx, WatchedPrimary primary, boolean forced) {
     List<Effect> words = new ArrayList<>();
-    boolean alone = forced && isAlone(primary);
+    boolean alone = forced && !primary.needsVotesWhenOrdered();
     Epoch epoch = epochToStandIn(ctx, primary, alone, words);
     words.add(new Effect.Announce(Notices.primary(Level.WARNING, "+try-failover", primary)));
     primary.candidacy.started();
     primary.replicas().forEach(DataNode::wantInfo);
     openBallot(ctx, primary, epoch, forced, ctx.now, words);
     primary.observer.stood(epoch, forced);
-  }
-
-  /** Whether an operator's order is enough, so that nobody else need agree. */
-  private static boolean isAlone(WatchedPrimary primary) {
-    return primary.switchover.isEmpty() && !primary.settings.isLossless();
   }
 
   /**
@@ -129,7 +124,7 @@ public final class Election {
       giveUpAtDeadline(ctx, primary, electing, agenda);
       return; // Woken again when the save is done.
     }
-    if (electing.forced() && isAlone(primary)) {
+    if (electing.forced() && !primary.needsVotesWhenOrdered()) {
       win(ctx, primary, electing);
       return;
     }

@@ -431,6 +431,11 @@ public final class WatchedPrimary extends Sleeper {
     }
   }
 
+  /** Whether a majority must agree to the failover although it was ordered. */
+  public boolean needsVotesWhenOrdered() {
+    return switchover.isPresent() || settings.isLossless();
+  }
+
   /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */
   public boolean isAbandoned() {
     return conductor.flatMap(this::opinion).map(Opinion::isDown).orElse(false);
