@@ -20,7 +20,10 @@ import picocli.CommandLine.Parameters;
       "",
       "A majority of the supervisors must agree. Writes pause until the replica has all of them; if"
           + " anything goes wrong before it is promoted, they go on as before. On a terminal it asks"
-          + " first."
+          + " first.",
+      "",
+      "Without write-safety lossless there is one exception: a master that hangs for longer than the"
+          + " pause acknowledges the waiting writes when it wakes, and those are lost."
     },
     exitCodeList = {
       "0:done: the new master takes writes",
@@ -47,7 +50,9 @@ public final class SwitchoverCommand extends ClientCommand {
   @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
-      description = "After this long without success writes go on (${DEFAULT-VALUE}).")
+      description =
+          "For all of it (${DEFAULT-VALUE}). The replica has half of down-after-milliseconds"
+              + " (0.5 to 5 s) to catch up, whatever this says.")
   private long timeout = 10_000;
 
   @Option(names = "--yes", description = "Do not ask.")
