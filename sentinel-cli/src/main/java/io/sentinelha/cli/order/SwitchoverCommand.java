@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
           + " anything goes wrong before it is promoted, they go on as before. On a terminal it asks"
           + " first.",
       "",
-      "Without write-safety lossless there is one exception: a master that hangs for longer than the"
+      "Unless it is a bundled server with write-safety lossless, a master that hangs for longer than the"
           + " pause acknowledges the waiting writes when it wakes, and those are lost."
     },
     exitCodeList = {
