@@ -2,6 +2,7 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.server.HeapRoom;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.lua.Lua;
@@ -9,16 +10,14 @@ import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
 import io.sentinelha.server.lua.Values;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** EVAL, EVALSHA and SCRIPT, with the scripts that are known by their SHA-1. */
+/** EVAL, EVALSHA and SCRIPT. */
 public final class ScriptCommands {
 
   static final String CHUNK = "user_script";
@@ -26,8 +25,7 @@ public final class ScriptCommands {
   private static final String FLAGS = "flags=";
 
   private final Runner runner;
-  private final Map<String, Script> known = new HashMap<>();
-  private long sourceBytes;
+  private ScriptCache known = new ScriptCache(this::compile);
 
   /** Made for the first script: most servers never see one. */
   private @Nullable Lua world;
@@ -42,8 +40,8 @@ public final class ScriptCommands {
     ScriptCommands scripts = new ScriptCommands(runner);
     registry
         .table(ScriptCommands.class, "scripting.txt")
-        .on("eval", call -> scripts.run(call, scripts::load))
-        .on("eval_ro", call -> scripts.run(call, scripts::load))
+        .on("eval", call -> scripts.run(call, scripts::evaluate))
+        .on("eval_ro", call -> scripts.run(call, scripts::evaluate))
         .on("evalsha", call -> scripts.run(call, scripts::find))
         .on("evalsha_ro", call -> scripts.run(call, scripts::find))
         .on(
@@ -58,7 +56,7 @@ public final class ScriptCommands {
             "Memory",
             line -> {
               line.accept("number_of_cached_scripts", scripts.known.size());
-              line.accept("used_memory_scripts_eval", scripts.sourceBytes);
+              line.accept("used_memory_scripts_eval", scripts.known.bytes());
             });
     new FunctionCommands(registry.engine().databases().libraries(), runner).register(registry);
   }
@@ -79,15 +77,20 @@ public final class ScriptCommands {
   }
 
   private Script find(String sha) {
-    Script script = known.get(sha.toLowerCase(Locale.ROOT));
-    if (script == null) {
-      throw CommandError.of("NOSCRIPT No matching script. Please use EVAL.");
-    }
-    return script;
+    return known
+        .find(sha.toLowerCase(Locale.ROOT))
+        .orElseThrow(() -> CommandError.of("NOSCRIPT No matching script. Please use EVAL."));
+  }
+
+  private Script evaluate(String source) {
+    return known.evaluate(source);
   }
 
   private Script load(String source) {
-    return known.computeIfAbsent(Sources.sha1(source), sha -> compile(sha, source));
+    if (!HeapRoom.OF_PROCESS.has(source.length())) {
+      throw CommandError.of("OOM The Java heap has no room for another script: see SCRIPT FLUSH");
+    }
+    return known.load(source);
   }
 
   private Script compile(String sha, String source) {
@@ -96,7 +99,6 @@ public final class ScriptCommands {
         hasShebang ? flags(Sources.shebang(source, "ERR Invalid script shebang")) : Set.of();
     try {
       LuaFunction body = world().compile(Sources.withoutShebang(source), CHUNK);
-      sourceBytes += source.length();
       return new Script(sha, body, flags, hasShebang);
     } catch (LuaError e) {
       throw CommandError.latin("ERR Error compiling script (new function): " + e.getMessage());
@@ -136,15 +138,13 @@ public final class ScriptCommands {
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {
       call.reply()
-          .integer(
-              known.containsKey(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)) ? 1 : 0);
+          .integer(known.has(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)) ? 1 : 0);
     }
   }
 
   private void flush(Call call) {
     checkFlush(call, "SCRIPT");
-    known.clear();
-    sourceBytes = 0;
+    known = new ScriptCache(this::compile);
     world = null;
     call.reply().ok();
   }

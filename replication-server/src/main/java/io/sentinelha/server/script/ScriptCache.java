@@ -1,0 +1,126 @@
+package io.sentinelha.server.script;
+
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scripts that are known by their SHA-1. An application that puts its values into the text
+ * sends a new one with every call, and a compiled script takes some fifteen times its text. So only
+ * the last used stay compiled, and texts that came by EVAL alone are forgotten in the end.
+ */
+final class ScriptCache {
+
+  static final long COMPILED_BYTES = 2 << 20;
+  static final long EVALUATED_BYTES = 32 << 20;
+
+  /** The name and the entry of a map, counted with each text. */
+  private static final int ENTRY_BYTES = 200;
+
+  private final BiFunction<String, String, Script> compiler;
+  private final Map<String, String> loaded = new HashMap<>();
+  private final Recent<String> evaluated = new Recent<>(EVALUATED_BYTES);
+  private final Recent<Script> compiled = new Recent<>(COMPILED_BYTES);
+  private long loadedBytes;
+
+  /** The compiler gets the SHA-1 and the text, and throws if that is no script. */
+  ScriptCache(BiFunction<String, String, Script> compiler) {
+    this.compiler = compiler;
+  }
+
+  /** For SCRIPT LOAD: it stays known. */
+  Script load(String source) {
+    String sha = Sources.sha1(source);
+    Script script = compile(sha, source);
+    if (loaded.putIfAbsent(sha, source) == null) {
+      loadedBytes += weight(source);
+      evaluated.remove(sha);
+    }
+    return script;
+  }
+
+  /** For EVAL: it stays known until very many others have been used since. */
+  Script evaluate(String source) {
+    String sha = Sources.sha1(source);
+    Script script = compile(sha, source);
+    if (source(sha) == null) {
+      evaluated.put(sha, source, weight(source));
+    }
+    return script;
+  }
+
+  Optional<Script> find(String sha) {
+    return Optional.ofNullable(source(sha)).map(source -> compile(sha, source));
+  }
+
+  boolean has(String sha) {
+    return source(sha) != null;
+  }
+
+  int size() {
+    return loaded.size() + evaluated.entries.size();
+  }
+
+  /** What the texts take. */
+  long bytes() {
+    return loadedBytes + evaluated.bytes;
+  }
+
+  private @Nullable String source(String sha) {
+    String source = loaded.get(sha);
+    return source != null ? source : evaluated.get(sha);
+  }
+
+  private Script compile(String sha, String source) {
+    Script script = compiled.get(sha);
+    if (script == null) {
+      script = compiler.apply(sha, source);
+      compiled.put(sha, script, weight(source));
+    }
+    return script;
+  }
+
+  private static long weight(String source) {
+    return (long) source.length() + ENTRY_BYTES;
+  }
+
+  /** Keeps what was used last up to so many bytes, and the newest whatever its size. */
+  private static final class Recent<T> {
+
+    private record Entry<T>(T value, long bytes) {}
+
+    private final Map<String, Entry<T>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final long mostBytes;
+    private long bytes;
+
+    Recent(long mostBytes) {
+      this.mostBytes = mostBytes;
+    }
+
+    @Nullable T get(String sha) {
+      Entry<T> entry = entries.get(sha);
+      return entry == null ? null : entry.value();
+    }
+
+    void put(String sha, T value, long weight) {
+      bytes += weight;
+      Iterator<Entry<T>> oldestFirst = entries.values().iterator();
+      while (bytes > mostBytes && oldestFirst.hasNext()) {
+        bytes -= oldestFirst.next().bytes();
+        oldestFirst.remove();
+      }
+      entries.put(sha, new Entry<>(value, weight));
+    }
+
+    void remove(String sha) {
+      Entry<T> gone = entries.remove(sha);
+      if (gone != null) {
+        bytes -= gone.bytes();
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.sentinelha.server.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.server.lua.Values;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class ScriptCacheTest {
+
+  private static final String PADDING = " ".repeat(100_000);
+
+  private final List<String> compilations = new ArrayList<>();
+  private final ScriptCache cache =
+      new ScriptCache(
+          (sha, source) -> {
+            compilations.add(sha);
+            return new Script(sha, arguments -> Values.several(), Set.of(), false);
+          });
+
+  private void evaluateOthers(long bytes, Runnable afterEach) {
+    for (int i = 0; i <= bytes / PADDING.length(); i++) {
+      cache.evaluate("return " + i + PADDING);
+      afterEach.run();
+    }
+  }
+
+  @Test
+  void aScriptThatRestedIsCompiledAgain() {
+    String sha = cache.evaluate("return 'first'").name();
+    evaluateOthers(ScriptCache.COMPILED_BYTES, () -> {});
+
+    assertThat(cache.find(sha).map(Script::name)).contains(sha);
+    assertThat(compilations).filteredOn(sha::equals).hasSize(2);
+  }
+
+  @Test
+  void aScriptInUseStaysKnownAndCompiled() {
+    String sha = cache.evaluate("return 'busy'").name();
+    evaluateOthers(ScriptCache.EVALUATED_BYTES, () -> assertThat(cache.find(sha)).isPresent());
+
+    assertThat(compilations).containsOnlyOnce(sha);
+  }
+
+  @Test
+  void onlyWhatCameByEvalAloneIsForgotten() {
+    String evaluated = cache.evaluate("return 'evaluated'").name();
+    String both = cache.evaluate("return 'both'").name();
+    cache.load("return 'both'");
+    assertThat(cache.size()).isEqualTo(2);
+    long before = cache.bytes();
+    evaluateOthers(2 * ScriptCache.EVALUATED_BYTES, () -> {});
+
+    assertThat(cache.has(evaluated)).isFalse();
+    assertThat(cache.find(both)).isPresent();
+    assertThat(cache.bytes()).isLessThan(before + ScriptCache.EVALUATED_BYTES);
+  }
+}
