@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** Answers like a supervisor that watches one primary called {@code orders}, on a real socket. */
 final class FakeSupervisor implements AutoCloseable {
 
+  /** A master that does not report again after a switchover. */
+  static final String HANGING = "hanging";
+
   private static final List<String> PRIMARY =
       List.of(
           "name",
@@ -138,7 +141,7 @@ final class FakeSupervisor implements AutoCloseable {
 
   private static void answer(Past past, Args request, Reply reply) {
     String word = request.text(1).toLowerCase(Locale.ROOT);
-    boolean known = request.count() < 3 || request.text(2).equals("orders");
+    boolean known = request.count() < 3 || List.of("orders", HANGING).contains(request.text(2));
     if (word.equals("get-master-addr-by-name")) {
       if (known) {
         reply.array(2).bulk("127.0.0.1").bulk("6379");
@@ -164,6 +167,13 @@ final class FakeSupervisor implements AutoCloseable {
         heard.append('|').append(request.text(i));
       }
       reply.simple(heard.toString());
+    } else if (word.equals("master")) {
+      reply.map(1).bulk("runid").bulk("former");
+    } else if (word.equals("info-cache")) {
+      String role = request.text(2).equals(HANGING) ? "master" : "slave";
+      reply.array(2).bulk(request.text(2)).array(2);
+      reply.array(2).integer(5).bulk("run_id:other\r\nrole:slave\r\n");
+      reply.array(2).integer(5).bulk("run_id:former\r\nrole:" + role + "\r\n");
     } else if (word.equals("switchover")) {
       if (request.is(request.count() - 1, "1")) {
         reply.error("ABORTED no majority agreed in time; writes go on as before");

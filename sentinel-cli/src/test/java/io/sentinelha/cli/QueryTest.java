@@ -116,6 +116,14 @@ final class QueryTest {
   }
 
   @Test
+  void aSwitchoverIsDoneOnlyWhenTheFormerMasterFollows() {
+    assertThat(ask("switchover", "orders", "--yes", "--json").status()).isZero();
+    Outcome hanging = ask("switchover", FakeSupervisor.HANGING, "--yes", "--json");
+    assertThat(hanging.status()).isEqualTo(6);
+    assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it follows");
+  }
+
+  @Test
   void aSwitchoverEndsWithTheNewAddress() throws Exception {
     JsonNode end =
         new ObjectMapper().readTree(ask("switchover", "orders", "--yes", "--json").out());

@@ -7,6 +7,7 @@ public final class Refusal extends RuntimeException {
   public static final int WRONG_USAGE = 2;
   public static final int NO_SUCH_PRIMARY = 3;
   public static final int UNREACHABLE = 4;
+  public static final int IN_DOUBT = 6;
   public static final int NOT_LET_IN = 7;
 
   private static final long serialVersionUID = 1L;

@@ -4,27 +4,36 @@ import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.base.Session;
 import io.sentinelha.cli.base.Target;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.Console;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 
 /** What a person sees of an ordered change of master: the plan, a question, each step, the end. */
 final class Handover {
+
+  private static final Duration LOOK = Duration.ofMillis(20);
 
   private final Target target;
   private final String name;
   private final PrintWriter out;
   private final String before;
+  private final Map<String, String> former;
 
   Handover(Target target, String name, PrintWriter out) {
     this.target = target;
     this.name = name;
     this.out = out;
     this.before = present();
+    this.former = RespClient.toMap(target.ask("MASTER", name).value());
   }
 
   private String present() {
@@ -89,6 +98,35 @@ final class Handover {
     }
     steps.exceptionally(closed -> null).join();
     say(name + " is at " + present() + " now.");
+  }
+
+  /**
+   * Refuses unless the former master reports as a replica while its pause lasts. The pause ends by
+   * the clock, so one that hangs beyond it acknowledges the waiting writes before it reads its
+   * order.
+   */
+  void verify() {
+    long downAfter = Long.parseLong(former.getOrDefault("down-after-milliseconds", "0"));
+    long pause = PrimarySettings.writePauseMillis(downAfter);
+    long deadline = System.nanoTime() + Duration.ofMillis(pause * 3 / 4).toNanos();
+    while (!saysItFollows(target.ask("INFO-CACHE", name).value())) {
+      if (System.nanoTime() - deadline > 0) {
+        throw new Refusal(
+            Refusal.IN_DOUBT,
+            before
+                + " has not confirmed that it follows the new master. If it hangs, it may acknowledge"
+                + " writes when it wakes that are lost: 'sentinel explain' tells once it is back");
+      }
+      LockSupport.parkNanos(LOOK.toNanos());
+    }
+  }
+
+  /** Looks through lists of lists for the former master's last INFO. */
+  private boolean saysItFollows(RespValue cached) {
+    Map<String, String> info = RespClient.info(cached);
+    return ("slave".equals(info.get("role"))
+            && Objects.equals(former.get("runid"), info.get("run_id")))
+        || RespClient.elements(cached).stream().anyMatch(this::saysItFollows);
   }
 
   private void showSteps(Session events) {

@@ -26,11 +26,12 @@ import picocli.CommandLine.Parameters;
           + " pause acknowledges the waiting writes when it wakes, and those are lost."
     },
     exitCodeList = {
-      "0:done: the new master takes writes",
+      "0:done: the new master takes writes, and the old one follows it",
       "1:refused or given up; the reason is on standard error, and the old master takes writes",
       "2:wrong usage of the command line",
       "3:no master of that name is watched",
       "4:no supervisor answers at that address",
+      "6:the new master takes writes, but the old one does not answer: it may hang",
       "7:the supervisor wants a password, or another one"
     },
     footer = {
@@ -77,6 +78,7 @@ public final class SwitchoverCommand extends ClientCommand {
     Handover handover = new Handover(target, name, out());
     handover.propose(to.orElse("The best replica") + " takes over", yes);
     handover.carryOut("Switchover", () -> give(target, order, timeout));
+    handover.verify();
     return 0;
   }
 

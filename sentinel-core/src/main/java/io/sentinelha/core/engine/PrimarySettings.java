@@ -53,6 +53,9 @@ public record PrimarySettings(
   /** Replicas speak once a second, and servers count in whole seconds. */
   private static final Guard STANDARD_GUARD = new Guard(1, 3);
 
+  private static final long SHORTEST_WRITE_PAUSE_MILLIS = 1_000;
+  private static final long LONGEST_WRITE_PAUSE_MILLIS = 10_000;
+
   public PrimarySettings {
     requireAtLeast(1, quorum, "quorum");
     requireAtLeast(1, downAfterMillis, "down-after-milliseconds");
@@ -114,6 +117,16 @@ public record PrimarySettings(
 
   public PrimarySettings withDownAfterMillis(long value) {
     return copy(c -> c.downAfterMillis = value);
+  }
+
+  /**
+   * How long writes pause at most in a planned failover. A server that takes no writes takes no
+   * hellos of other supervisors either, and whatever they say behind one waits. That must be over
+   * before they find it silent.
+   */
+  public static long writePauseMillis(long downAfterMillis) {
+    return Math.max(
+        SHORTEST_WRITE_PAUSE_MILLIS, Math.min(LONGEST_WRITE_PAUSE_MILLIS, downAfterMillis));
   }
 
   public PrimarySettings withFailoverTimeoutMillis(long value) {

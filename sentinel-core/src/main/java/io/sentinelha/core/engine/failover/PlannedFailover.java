@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.context.Agenda;
@@ -20,19 +21,10 @@ import java.util.Optional;
 /** Takes a failover that an operator orders through the stages of its {@link Handover}. */
 public final class PlannedFailover {
 
-  /**
-   * A server that takes no writes takes no hellos of other supervisors either, and whatever they
-   * say behind one waits. That must be over before they find it silent.
-   */
-  private static final long SHORTEST_PAUSE_MILLIS = 1_000;
-
-  private static final long LONGEST_PAUSE_MILLIS = 10_000;
-
   private PlannedFailover() {}
 
   static long pauseMillis(WatchedPrimary primary) {
-    long patience = primary.settings.downAfterMillis();
-    return Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, patience));
+    return PrimarySettings.writePauseMillis(primary.settings.downAfterMillis());
   }
 
   /** A primary that is silent for so long is failed over without a pause. A fork takes less. */
