@@ -37,6 +37,15 @@ final class CountersTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  void aFailedLoginIsLoggedAsItWasTyped(boolean isOurs) throws Exception {
+    try (Node server = start(isOurs)) {
+      server.line("Auth nobody wrong");
+      assertThat(server.line("ACL LOG")).contains("object\r\n$4\r\nAuth\r\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void theCommandsOfAScriptAreInTheSlowLog(boolean isOurs) throws Exception {
     try (Node server = start(isOurs)) {
       server.line("CONFIG SET slowlog-log-slower-than 0");

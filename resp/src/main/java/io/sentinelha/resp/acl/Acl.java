@@ -7,6 +7,7 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.server.Access;
+import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandServer;
@@ -141,12 +142,11 @@ public final class Acl implements Access {
   }
 
   @Override
-  public @Nullable CommandError authenticate(Client client, String name, byte[] password) {
+  public @Nullable CommandError authenticate(Call call, String name, byte[] password) {
+    Client client = call.client();
     AclUser user = users.get(name);
     if (user == null || !user.enabled || !hasPassword(user, password)) {
-      Command running = client.running();
-      String object = running == null ? "auth" : running.name();
-      log(client, Denial.Kind.AUTH, object, name);
+      log(client, Denial.Kind.AUTH, call.args().text(0), name); // As it was typed.
       return WRONG;
     }
     client.authenticate(true, name);

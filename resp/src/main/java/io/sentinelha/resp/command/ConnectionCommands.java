@@ -61,7 +61,7 @@ public final class ConnectionCommands {
     }
     String user = args.count() == 3 ? args.text(1) : "default";
     CommandError refusal =
-        call.server().access().authenticate(call.client(), user, args.bytes(args.count() - 1));
+        call.server().access().authenticate(call, user, args.bytes(args.count() - 1));
     if (refusal != null) {
       throw refusal;
     }
@@ -108,7 +108,7 @@ public final class ConnectionCommands {
       CommandError refusal =
           call.server()
               .access()
-              .authenticate(call.client(), call.args().text(user), call.args().bytes(user + 1));
+              .authenticate(call, call.args().text(user), call.args().bytes(user + 1));
       if (refusal != null) {
         throw refusal;
       }

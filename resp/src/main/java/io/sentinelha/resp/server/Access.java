@@ -26,8 +26,8 @@ public interface Access {
         }
 
         @Override
-        public @Nullable CommandError authenticate(Client client, String user, byte[] password) {
-          client.authenticate(true, user);
+        public @Nullable CommandError authenticate(Call call, String user, byte[] password) {
+          call.client().authenticate(true, user);
           return null;
         }
 
@@ -52,7 +52,7 @@ public interface Access {
    *
    * @return null if it is in; else the refusal
    */
-  @Nullable CommandError authenticate(Client client, String user, byte[] password);
+  @Nullable CommandError authenticate(Call call, String user, byte[] password);
 
   /**
    * Checks whether the client's user may run a request.
