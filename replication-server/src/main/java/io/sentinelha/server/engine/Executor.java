@@ -253,6 +253,7 @@ public final class Executor extends Dispatcher implements Execution {
       }
     } finally {
       inTransaction = false;
+      engine.updateTime(); // It stood still; those who waited must not get what has expired since.
     }
   }
 

@@ -57,6 +57,22 @@ final class FinePointsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whoWaitsGetsNothingThatExpiredWithinATransaction(boolean isOurs) throws Exception {
+    try (Node server = isOurs ? Node.ours(folder) : Node.real(folder);
+        RawClient waiting = new RawClient(server.port())) {
+      waiting.send("BRPOP", "k", "0");
+      Node.until(() -> server.info("blocked_clients").equals("1"));
+      for (String request :
+          List.of(
+              "MULTI", "RPUSH k old", "PEXPIRE k 10", "DEBUG SLEEP 0.03", "EXEC", "RPUSH k new")) {
+        server.line(request);
+      }
+      assertThat(waiting.receive()).contains("new");
+    }
+  }
+
   @Test
   void aPausedReplicaStaysAsItIsAndCatchesUpAfterwards() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
