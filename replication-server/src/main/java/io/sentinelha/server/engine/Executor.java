@@ -15,6 +15,7 @@ import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.keyspace.Execution;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,7 @@ public final class Executor extends Dispatcher implements Execution {
   private boolean inTransaction;
   private boolean inScript;
   private @Nullable ReplyGate gate;
+  private BiPredicate<Command, Args> isReadingScript = (command, args) -> false;
 
   Executor(Engine engine) {
     super(engine);
@@ -56,9 +58,18 @@ public final class Executor extends Dispatcher implements Execution {
     return inTransaction;
   }
 
+  /** Takes who knows whether a request's script has declared that it does not write. */
+  public void readingScripts(BiPredicate<Command, Args> test) {
+    isReadingScript = test;
+  }
+
   @Override
-  protected boolean mayWrite(Client client, Command command) {
-    return writes(client, command);
+  protected boolean mayWrite(Client client, Command command, Args args) {
+    if (isExec(command)) {
+      return queued(client).stream().anyMatch(q -> mayWrite(client, q.command(), q.args()));
+    }
+    return super.mayWrite(client, command, args)
+        && !(command.isScript() && isReadingScript.test(command, args));
   }
 
   @Override

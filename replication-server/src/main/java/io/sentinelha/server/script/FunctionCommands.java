@@ -66,6 +66,11 @@ final class FunctionCommands {
     runner.run(member.library().lua, member.script(), call, Runner.parameters(call.args(), keys));
   }
 
+  boolean declaresNoWrites(String function) {
+    Library.Member member = functions.members().get(function.toLowerCase(Locale.ROOT));
+    return member != null && member.script().has(Script.Flag.NO_WRITES);
+  }
+
   private static Libraries libraries(Call call) {
     return call.engine().databases().libraries();
   }

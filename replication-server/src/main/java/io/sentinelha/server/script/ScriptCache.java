@@ -47,18 +47,19 @@ final class ScriptCache {
   Script evaluate(String source) {
     String sha = Sources.sha1(source);
     Script script = compile(sha, source);
-    if (source(sha) == null) {
+    if (source(sha).isEmpty()) {
       evaluated.put(sha, source, weight(source));
     }
     return script;
   }
 
   Optional<Script> find(String sha) {
-    return Optional.ofNullable(source(sha)).map(source -> compile(sha, source));
+    return source(sha).map(source -> compile(sha, source));
   }
 
-  boolean has(String sha) {
-    return source(sha) != null;
+  Optional<String> source(String sha) {
+    String source = loaded.get(sha);
+    return Optional.ofNullable(source != null ? source : evaluated.get(sha));
   }
 
   int size() {
@@ -68,11 +69,6 @@ final class ScriptCache {
   /** What the texts take. */
   long bytes() {
     return loadedBytes + evaluated.bytes;
-  }
-
-  private @Nullable String source(String sha) {
-    String source = loaded.get(sha);
-    return source != null ? source : evaluated.get(sha);
   }
 
   private Script compile(String sha, String source) {

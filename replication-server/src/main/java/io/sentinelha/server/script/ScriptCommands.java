@@ -58,7 +58,34 @@ public final class ScriptCommands {
               line.accept("number_of_cached_scripts", scripts.known.size());
               line.accept("used_memory_scripts_eval", scripts.known.bytes());
             });
-    new FunctionCommands(registry.engine().databases().libraries(), runner).register(registry);
+    FunctionCommands functions =
+        new FunctionCommands(registry.engine().databases().libraries(), runner);
+    functions.register(registry);
+    registry
+        .engine()
+        .executor()
+        .readingScripts(
+            (command, args) -> {
+              String text = Sources.text(args, 1);
+              return switch (command.name()) {
+                case "eval" -> declaresNoWrites(text);
+                case "evalsha" ->
+                    scripts
+                        .known
+                        .source(text.toLowerCase(Locale.ROOT))
+                        .filter(ScriptCommands::declaresNoWrites)
+                        .isPresent();
+                default -> functions.declaresNoWrites(text);
+              };
+            });
+  }
+
+  private static boolean declaresNoWrites(String source) {
+    try {
+      return flags(source).contains(Script.Flag.NO_WRITES);
+    } catch (CommandError e) {
+      return false; // It is told when it runs.
+    }
   }
 
   private Lua world() {
@@ -94,18 +121,20 @@ public final class ScriptCommands {
   }
 
   private Script compile(String sha, String source) {
-    boolean hasShebang = source.startsWith("#!");
-    Set<Script.Flag> flags =
-        hasShebang ? flags(Sources.shebang(source, "ERR Invalid script shebang")) : Set.of();
+    Set<Script.Flag> flags = flags(source);
     try {
       LuaFunction body = world().compile(Sources.withoutShebang(source), CHUNK);
-      return new Script(sha, body, flags, hasShebang);
+      return new Script(sha, body, flags, source.startsWith("#!"));
     } catch (LuaError e) {
       throw CommandError.latin("ERR Error compiling script (new function): " + e.getMessage());
     }
   }
 
-  private static Set<Script.Flag> flags(List<String> shebang) {
+  private static Set<Script.Flag> flags(String source) {
+    if (!source.startsWith("#!")) {
+      return Set.of();
+    }
+    List<String> shebang = Sources.shebang(source, "ERR Invalid script shebang");
     if (!shebang.get(0).equals("#!lua")) {
       throw CommandError.latin("ERR Unexpected engine in script shebang: " + shebang.get(0));
     }
@@ -138,7 +167,10 @@ public final class ScriptCommands {
     call.reply().array(call.args().count() - 2);
     for (int i = 2; i < call.args().count(); i++) {
       call.reply()
-          .integer(known.has(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)) ? 1 : 0);
+          .integer(
+              known.source(Sources.text(call.args(), i).toLowerCase(Locale.ROOT)).isPresent()
+                  ? 1
+                  : 0);
     }
   }
 

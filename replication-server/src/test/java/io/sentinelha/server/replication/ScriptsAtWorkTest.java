@@ -21,6 +21,32 @@ final class ScriptsAtWorkTest {
     Node.until(() -> server.line("PING").startsWith("-BUSY"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void onlyScriptsThatMayWriteWaitInAPause(boolean isOurs) throws Exception {
+    String reading = "#!lua flags=no-writes\nreturn 1";
+    try (Node server = isOurs ? Node.ours(folder) : Node.real(folder);
+        RawClient client = new RawClient(server.port())) {
+      client.call(
+          "FUNCTION",
+          "LOAD",
+          "#!lua name=l\nredis.register_function{function_name='f',"
+              + " callback=function() return 1 end, flags={'no-writes'}}");
+      String sha = client.call("SCRIPT", "LOAD", reading).lines().toList().get(1);
+      server.line("CLIENT PAUSE 600000 WRITE");
+
+      assertThat(client.call("EVAL", reading, "0")).isEqualTo(":1\r\n");
+      assertThat(client.call("EVALSHA", sha, "0")).isEqualTo(":1\r\n");
+      client.call("MULTI");
+      client.call("FCALL", "f", "0");
+      assertThat(client.call("EXEC")).isEqualTo("*1\r\n:1\r\n");
+      client.send("EVAL", "#!lua\nreturn 2", "0");
+      Node.until(() -> server.info("blocked_clients").equals("1"));
+      server.line("CLIENT UNPAUSE");
+      assertThat(client.receive()).isEqualTo(":2\r\n");
+    }
+  }
+
   @Test
   void effectsReachRedisAndTheAppendOnlyFileAlsoWhenTheScriptFails() throws Exception {
     String digest;

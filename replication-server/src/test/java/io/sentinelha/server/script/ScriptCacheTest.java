@@ -53,7 +53,7 @@ final class ScriptCacheTest {
     long before = cache.bytes();
     evaluateOthers(2 * ScriptCache.EVALUATED_BYTES, () -> {});
 
-    assertThat(cache.has(evaluated)).isFalse();
+    assertThat(cache.source(evaluated)).isEmpty();
     assertThat(cache.find(both)).isPresent();
     assertThat(cache.bytes()).isLessThan(before + ScriptCache.EVALUATED_BYTES);
   }

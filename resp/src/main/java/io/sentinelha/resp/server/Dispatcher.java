@@ -115,7 +115,7 @@ public class Dispatcher {
       return true;
     }
     if (server.pause().isActive()
-        && server.pause().holds(client, command, mayWrite(client, command))) {
+        && server.pause().holds(client, mayWrite(client, command, args))) {
       client.paused = true;
       return false;
     }
@@ -143,9 +143,9 @@ public class Dispatcher {
     client.transport().close();
   }
 
-  /** Whether a request may change data, and so waits while writes are paused. */
-  protected boolean mayWrite(Client client, Command command) {
-    return command.has(CommandFlag.WRITE);
+  /** Whether a request may send replicas anything, and so waits while writes are paused. */
+  protected boolean mayWrite(Client client, Command command, Args args) {
+    return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
   }
 
   /** Runs a request that may run, or keeps it for later. */

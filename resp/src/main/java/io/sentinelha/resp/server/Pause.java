@@ -59,10 +59,10 @@ public final class Pause {
     return until > 0 || !holders.isEmpty();
   }
 
-  boolean holds(Client client, Command command, boolean writes) {
+  boolean holds(Client client, boolean writes) {
     if (!isActive() || client.attachment(LinkRole.class) != null) {
       return false;
     }
-    return all || writes || command.has(CommandFlag.MAY_REPLICATE);
+    return all || writes;
   }
 }
