@@ -32,7 +32,10 @@ final class StreamReader {
   }
 
   static boolean isStream(int type) {
-    return type == Types.STREAM || type == Types.STREAM_2 || type == Types.STREAM_3;
+    return switch (type) {
+      case Types.STREAM, Types.STREAM_2, Types.STREAM_3, Types.STREAM_4, Types.STREAM_5 -> true;
+      default -> false;
+    };
   }
 
   static StreamValue read(int type, RdbInput in) throws IOException {
@@ -42,7 +45,21 @@ final class StreamReader {
     for (long left = in.count(1); left > 0; left--) {
       reader.group();
     }
+    if (type >= Types.STREAM_4) {
+      reader.producers();
+    }
     return reader.stream;
+  }
+
+  /** Every stream of Redis 8.6 has this part; only those with idempotent producers fill it. */
+  private void producers() throws IOException {
+    in.length(); // For how long it remembers them,
+    in.length(); // and how many entries of each.
+    if (in.length() != 0) {
+      throw in.corrupt("a stream with idempotent producers (XADD IDMP), which are not kept here");
+    }
+    in.length(); // Their entries so far,
+    in.length(); // and how many were sent twice.
   }
 
   private void nodes() throws IOException {
@@ -106,6 +123,9 @@ final class StreamReader {
     for (long left = in.count(10); left > 0; left--) {
       consumer(group, deliveries);
     }
+    if (type >= Types.STREAM_5 && in.length() != 0) {
+      throw in.corrupt("a stream with released entries (XNACK), which are not kept here");
+    }
     if (!deliveries.isEmpty()) {
       throw in.corrupt("an entry is pending, and no consumer has it");
     }
@@ -130,7 +150,7 @@ final class StreamReader {
       throws IOException {
     Slice name = Slice.of(in.string());
     long seen = in.i64();
-    if (type == Types.STREAM_3) {
+    if (type >= Types.STREAM_3) {
       in.i64(); // When it last did something: not told by 7.0.
     }
     if (group.consumer(name) != null) {

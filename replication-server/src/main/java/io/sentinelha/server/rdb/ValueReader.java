@@ -50,10 +50,8 @@ public final class ValueReader {
             yield zset(new Ziplist(in.string(), at));
           }
           case Types.ZSET_LISTPACK -> packedZset(in);
-          case Types.STREAM, Types.STREAM_2, Types.STREAM_3 -> StreamReader.read(type, in);
-          case Types.STREAM_4, Types.STREAM_5 ->
-              throw in.corrupt(
-                  "a stream of Redis 8.6 or later (type " + type + "), which is not read here");
+          case Types.STREAM, Types.STREAM_2, Types.STREAM_3, Types.STREAM_4, Types.STREAM_5 ->
+              StreamReader.read(type, in);
           case Types.MODULE, Types.MODULE_2 ->
               throw in.corrupt("a value of a module, which is not there");
           default -> throw in.corrupt("unknown type of value or opcode " + type);

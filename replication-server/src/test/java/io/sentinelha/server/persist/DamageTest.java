@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.rdb.Crc64;
+import io.sentinelha.server.rdb.DeafVisitor;
 import io.sentinelha.server.rdb.DumpBytes;
 import io.sentinelha.server.rdb.Limits;
 import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
-import io.sentinelha.server.rdb.RdbVisitor;
 import io.sentinelha.server.rdb.ValueReader;
 import io.sentinelha.server.store.collection.Forms;
 import java.io.ByteArrayInputStream;
@@ -59,26 +59,6 @@ final class DamageTest {
     return bad;
   }
 
-  private static final class Deaf implements RdbVisitor {
-    @Override
-    public void aux(String name, byte[] value) {}
-
-    @Override
-    public void database(long index) {}
-
-    @Override
-    public void sizes(long keys) {}
-
-    @Override
-    public void function(byte[] source) {}
-
-    @Override
-    public void item(Object item, long idleSeconds, int frequency) {}
-
-    @Override
-    public void empty(byte[] key) {}
-  }
-
   @Test
   void damagedDumpsAreRefusedOrMeanSomething() {
     byte[] good = DumpBytes.everyForm(12).newForms().newestForms().end();
@@ -91,7 +71,7 @@ final class DamageTest {
       InputStream stream = new ByteArrayInputStream(bad);
       RdbInput in = RdbInput.of(stream, known ? bad.length : Long.MAX_VALUE, Limits.DEFAULT);
       try {
-        new RdbReader(in, new ValueReader(forms), new Deaf()).read();
+        new RdbReader(in, new ValueReader(forms), new DeafVisitor()).read();
         loaded++;
       } catch (IOException e) {
         assertThat(e).hasMessageContaining(" at offset ");
