@@ -103,7 +103,8 @@ public final class Executor extends Dispatcher implements Execution {
    *
    * @return false if there is no such command; nothing was done then
    */
-  public boolean replay(Client client, Args args) {
+  public boolean replay(Client client, Args written) {
+    Args args = NewerForms.plain(written);
     Command command = engine.commands().findWritten(args);
     if (command != null && command.isContainer()) {
       Command sub = command.subcommand(args);

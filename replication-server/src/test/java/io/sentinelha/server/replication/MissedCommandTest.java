@@ -53,10 +53,19 @@ final class MissedCommandTest {
     assertThat(replica.number("slave_repl_offset")).isEqualTo(offset);
   }
 
+  @Test
+  void hincrbyfloatOfRedis8IsApplied() throws Exception {
+    master.send(encoded("HSETEX h KEEPTTL FIELDS 1 f 3.5"));
+
+    Node.until(() -> replica.line("HGET h f").equals("$3\r\n3.5\r\n"));
+    assertThat(replica.info("master_link_status")).isEqualTo("up");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "HPEXPIREAT h 99999999999999 FIELDS 1 f",
+        "HSETEX h PXAT 99999999999999 FIELDS 1 f v",
         "LPUSH k 1",
         "SET k v IFXX 1",
         "SELECT 99",
