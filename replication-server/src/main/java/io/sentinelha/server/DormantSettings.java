@@ -121,7 +121,6 @@ final class DormantSettings {
   }
 
   private void process() {
-    text("bind-source-addr", "");
     flag("crash-log-enabled", true);
     flag("crash-memcheck-enabled", true);
     add(TextSetting.oneOf("enable-module-command", "no", "no", "yes", "local"));

@@ -49,17 +49,18 @@ public final class MasterDialer implements Dialer {
   }
 
   @Override
-  public MasterWire dial(String host, int port, boolean tls, Receiver receiver) {
+  public MasterWire dial(Route route, Receiver receiver) {
+    String host = route.host();
     MasterConnection connection =
-        new MasterConnection(server, engine, receiver, host + ":" + port, tls);
+        new MasterConnection(server, engine, receiver, host + ":" + route.port(), route.tls());
     byte @Nullable [] literal = NetUtil.createByteArrayFromIpAddressString(host);
     if (literal != null) {
-      loop.execute(() -> connect(connection, addresses(host), port, tls));
+      loop.execute(() -> connect(connection, addresses(host), route));
     } else {
       helper.execute(
           () -> {
             Deque<InetAddress> found = addresses(host);
-            loop.execute(() -> connect(connection, found, port, tls));
+            loop.execute(() -> connect(connection, found, route));
           });
     }
     return connection;
@@ -81,8 +82,7 @@ public final class MasterDialer implements Dialer {
   }
 
   /** Tries one address after the other. */
-  private void connect(
-      MasterConnection connection, Deque<InetAddress> addresses, int port, boolean tls) {
+  private void connect(MasterConnection connection, Deque<InetAddress> addresses, Route route) {
     InetAddress address = addresses.poll();
     if (address == null || connection.isGivenUp()) {
       connection.failed("no address of it is known");
@@ -90,7 +90,7 @@ public final class MasterDialer implements Dialer {
     }
     @Nullable SslContext context;
     try {
-      context = tls ? context() : null;
+      context = route.tls() ? context() : null;
     } catch (IllegalArgumentException | IOException e) {
       connection.failed(String.valueOf(e.getMessage()));
       return;
@@ -112,7 +112,15 @@ public final class MasterDialer implements Dialer {
                     channel.pipeline().addLast(connection);
                   }
                 });
-    ChannelFuture future = bootstrap.connect(new InetSocketAddress(address, port));
+    if (!route.source().isEmpty()) {
+      InetAddress source = NetUtil.createInetAddressFromIpAddressString(route.source());
+      if (source == null) {
+        connection.failed("bind-source-addr is no IP address");
+        return;
+      }
+      bootstrap.localAddress(source, 0);
+    }
+    ChannelFuture future = bootstrap.connect(new InetSocketAddress(address, route.port()));
     connection.uses(future.channel());
     future.addListener(
         done -> {
@@ -122,7 +130,7 @@ public final class MasterDialer implements Dialer {
           if (addresses.isEmpty() || connection.isGivenUp()) {
             connection.failed(String.valueOf(done.cause().getMessage()));
           } else {
-            connect(connection, addresses, port, tls);
+            connect(connection, addresses, route);
           }
         });
   }

@@ -49,6 +49,17 @@ final class LinkTest {
   }
 
   @Test
+  void theMasterSeesTheSourceAddress() throws Exception {
+    try (Node real = Node.real(folder.resolve("real"));
+        Node bound = Node.ours(folder.resolve("bound"), "--bind-source-addr", "127.0.0.2")) {
+      real.line("CONFIG SET protected-mode no"); // It takes only 127.0.0.1 for local.
+      bound.follow(real).linked();
+
+      assertThat(real.info("slave0")).startsWith("ip=127.0.0.2,");
+    }
+  }
+
+  @Test
   void theHandshakeIsSaidInOrder() throws Exception {
     replica.follow(master.port());
     master.accept();

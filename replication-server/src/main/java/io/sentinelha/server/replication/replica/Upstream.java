@@ -296,7 +296,13 @@ public final class Upstream implements MasterLinkOwner {
         new MasterLink(
             engine, parts.history(), parts.stream(), this, standing.id(), asksToTakeOver);
     link = next;
-    next.open(means.dial(master.host(), master.port(), parts.settings().tls.value(), next));
+    Dialer.Route route =
+        new Dialer.Route(
+            master.host(),
+            master.port(),
+            parts.settings().tls.value(),
+            parts.settings().sourceAddress.value());
+    next.open(means.dial(route, next));
     log.info("MASTER <-> REPLICA sync started");
   }
 

@@ -50,6 +50,7 @@ public final class ReplicationSettings {
   public final TextSetting disklessLoad =
       TextSetting.oneOf("repl-diskless-load", "disabled", "disabled", "on-empty-db", "swapdb");
   public final LongSetting priority = LongSetting.of("replica-priority", 100, 0, MOST);
+  public final TextSetting sourceAddress = TextSetting.of("bind-source-addr", "");
   public final TextSetting announceIp = TextSetting.of("replica-announce-ip", "");
   public final LongSetting announcePort = LongSetting.of("replica-announce-port", 0, 0, 65_535);
   public final BoolSetting announced = new BoolSetting("replica-announced", true);
@@ -98,6 +99,7 @@ public final class ReplicationSettings {
             masterAuth,
             disklessLoad,
             priority,
+            sourceAddress,
             announceIp,
             announcePort,
             announced,

@@ -4,6 +4,14 @@ package io.sentinelha.server.replication.wire;
 @FunctionalInterface
 public interface Dialer {
 
+  /**
+   * Where to, and how.
+   *
+   * @param host name or address
+   * @param source the IP address to connect from; empty for the system's choice
+   */
+  record Route(String host, int port, boolean tls, String source) {}
+
   /** Is told what comes of a connection, on the engine's thread, never from within a call of it. */
   interface Receiver {
 
@@ -21,10 +29,6 @@ public interface Dialer {
     void closed(String reason);
   }
 
-  /**
-   * Begins to connect.
-   *
-   * @param host name or address
-   */
-  MasterWire dial(String host, int port, boolean tls, Receiver receiver);
+  /** Begins to connect. */
+  MasterWire dial(Route route, Receiver receiver);
 }
