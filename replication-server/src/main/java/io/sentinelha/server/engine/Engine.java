@@ -1,11 +1,11 @@
 package io.sentinelha.server.engine;
 
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.RenameSetting;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Dispatcher;
 import io.sentinelha.resp.server.Identity;
-import io.sentinelha.resp.server.RenameSetting;
 import io.sentinelha.resp.server.Session;
 import io.sentinelha.resp.server.loop.Clock;
 import io.sentinelha.resp.server.loop.Scheduler;

@@ -9,11 +9,11 @@ import io.sentinelha.resp.command.Tracking;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.CommandObserver;
 import io.sentinelha.resp.server.CommandServer;
-import io.sentinelha.resp.server.KeySpec;
 import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -106,7 +106,7 @@ public final class Invalidations implements CommandObserver {
         && Tracking.of(caller).remembersReads()) {
       for (KeySpec spec : command.keys()) {
         for (int position :
-            Objects.requireNonNullElse(spec.positions(command, args), List.<Integer>of())) {
+            Objects.requireNonNullElse(spec.positions(command.name(), args), List.<Integer>of())) {
           items +=
               readers.computeIfAbsent(args.value(position), key -> new HashSet<>()).add(caller.id())
                   ? 1

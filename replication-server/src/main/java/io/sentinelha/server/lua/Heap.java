@@ -1,6 +1,6 @@
 package io.sentinelha.server.lua;
 
-import io.sentinelha.resp.server.HeapRoom;
+import io.sentinelha.resp.server.loop.HeapRoom;
 
 /** Makes a script fail before it fills the heap, which would end the server. */
 public final class Heap {

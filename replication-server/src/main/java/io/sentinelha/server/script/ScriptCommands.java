@@ -2,7 +2,7 @@ package io.sentinelha.server.script;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.Help;
-import io.sentinelha.resp.server.HeapRoom;
+import io.sentinelha.resp.server.loop.HeapRoom;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.lua.Lua;

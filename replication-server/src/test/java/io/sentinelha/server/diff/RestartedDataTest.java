@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.CommandFlag;
 import io.sentinelha.resp.server.CommandTable;
+import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.command.Families;
 import io.sentinelha.server.engine.TestEngine;
 import java.io.IOException;

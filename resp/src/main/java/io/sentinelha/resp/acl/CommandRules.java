@@ -1,7 +1,7 @@
 package io.sentinelha.resp.acl;
 
-import io.sentinelha.resp.server.AclCategory;
 import io.sentinelha.resp.server.Command;
+import io.sentinelha.resp.server.spec.AclCategory;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

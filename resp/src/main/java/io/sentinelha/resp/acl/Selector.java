@@ -6,8 +6,8 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.CommandFlag;
-import io.sentinelha.resp.server.KeySpec;
+import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -125,7 +125,7 @@ final class Selector {
 
   private @Nullable Denial checkKeys(Command command, Args args) {
     for (KeySpec spec : command.keys()) {
-      List<Integer> positions = spec.isKey() ? spec.positions(command, args) : null;
+      List<Integer> positions = spec.isKey() ? spec.positions(command.name(), args) : null;
       if (positions == null) {
         continue; // The command itself will refuse such a request.
       }

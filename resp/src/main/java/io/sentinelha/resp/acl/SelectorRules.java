@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
-import io.sentinelha.resp.server.AclCategory;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandTable;
+import io.sentinelha.resp.server.spec.AclCategory;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -5,11 +5,11 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.Reply;
-import io.sentinelha.resp.server.AclCategory;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.KeySpec;
 import io.sentinelha.resp.server.Registry;
+import io.sentinelha.resp.server.spec.AclCategory;
+import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,7 +125,7 @@ public final class CommandCommands {
       if (!spec.isKey() || spec.isPatterns()) {
         continue;
       }
-      List<Integer> positions = spec.positions(command, inner);
+      List<Integer> positions = spec.positions(command.name(), inner);
       if (positions == null) {
         throw CommandError.of("ERR Invalid arguments specified for command");
       }
@@ -134,7 +134,7 @@ public final class CommandCommands {
             () -> {
               if (withFlags) {
                 reply.array(2).bulk(inner.slice(at));
-                CommandDescription.flags(spec.flags(command, inner), reply);
+                CommandDescription.flags(spec.flags(command.name(), inner), reply);
               } else {
                 reply.bulk(inner.slice(at));
               }

@@ -2,10 +2,10 @@ package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.CommandFlag;
-import io.sentinelha.resp.server.KeySpec;
 import io.sentinelha.resp.server.docs.Argument;
 import io.sentinelha.resp.server.docs.Docs;
+import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,9 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.docs.Docs;
+import io.sentinelha.resp.server.spec.AclCategory;
+import io.sentinelha.resp.server.spec.CommandFlag;
+import io.sentinelha.resp.server.spec.KeySpec;
 import io.sentinelha.resp.server.stats.CommandStats;
 import java.util.Arrays;
 import java.util.Collections;

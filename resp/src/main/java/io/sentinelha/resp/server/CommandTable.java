@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.server.spec.AclCategory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -80,7 +81,7 @@ public final class CommandTable {
    * @param newName empty if it shall not be called at all
    * @throws IllegalArgumentException with a sentence for the user
    */
-  void rename(String oldName, String newName) {
+  public void rename(String oldName, String newName) {
     Command command = byName.get(oldName.toLowerCase(Locale.ROOT));
     if (command == null) {
       throw new IllegalArgumentException("No such command in rename-command");

@@ -3,6 +3,7 @@ package io.sentinelha.resp.server;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
+import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.server.spec.CommandFlag;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.Command;
-import io.sentinelha.resp.server.KeySpec;
+import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.Arrays;
 import java.util.List;
 
@@ -65,7 +65,7 @@ final class Unconfirmed {
   /** Returns whether these are all keys that it may change. */
   private boolean take(Command command, Args args) {
     for (KeySpec spec : command.keys()) {
-      List<Integer> positions = spec.positions(command, args);
+      List<Integer> positions = spec.positions(command.name(), args);
       if (positions == null || (spec.isPatterns() && !positions.isEmpty())) {
         return false;
       }

@@ -1,4 +1,7 @@
-/** What commands need of the loop that runs them: time, timers, the connection of a client. */
+/**
+ * What commands need of the loop that runs them: time, timers, room on the heap, the connection of
+ * a client.
+ */
 @NullMarked
 package io.sentinelha.resp.server.loop;
 

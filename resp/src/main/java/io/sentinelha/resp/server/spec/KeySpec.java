@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.spec;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Numbers;
@@ -43,7 +43,7 @@ public record KeySpec(
     flags = List.copyOf(flags);
   }
 
-  static KeySpec parse(String text) {
+  public static KeySpec parse(String text) {
     String[] words = text.split(" ");
     int at = 0;
     String form = words[at++];
@@ -68,11 +68,11 @@ public record KeySpec(
   }
 
   /** What a request does to the keys: for some commands its options decide. */
-  public List<String> flags(Command command, Args args) {
+  public List<String> flags(String command, Args args) {
     if (!flags.contains("variable_flags")) {
       return flags;
     }
-    return command.name().equals("set")
+    return command.equals("set")
         ? KeyOptions.has(args, 3, "GET") ? READ_AND_WRITTEN : WRITTEN
         : KeyOptions.onlyReadsBits(args) ? READ : READ_AND_WRITTEN;
   }
@@ -87,8 +87,8 @@ public record KeySpec(
    *
    * @return null when the request does not have the shape that it should have
    */
-  public @Nullable List<Integer> positions(Command command, Args args) {
-    if (command.name().equals("migrate")) {
+  public @Nullable List<Integer> positions(String command, Args args) {
+    if (command.equals("migrate")) {
       return keyword == null ? KeyOptions.migrated(args) : List.of();
     }
     if (find == Find.PATTERNS) {

@@ -1,7 +1,8 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.command;
 
 import io.sentinelha.resp.QuotedWords;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.resp.server.CommandTable;
 import java.util.ArrayList;
 import java.util.List;
 

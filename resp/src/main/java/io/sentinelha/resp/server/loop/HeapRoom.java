@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.loop;
 
 /** Tells whether the Java heap has room for something large. One that runs out ends the process. */
 public final class HeapRoom {

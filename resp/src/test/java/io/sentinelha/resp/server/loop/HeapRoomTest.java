@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.spec;
 
 import io.sentinelha.resp.Args;
 import java.util.ArrayList;

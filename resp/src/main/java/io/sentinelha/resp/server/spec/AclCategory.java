@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.spec;
 
 import java.util.Arrays;
 import java.util.Locale;

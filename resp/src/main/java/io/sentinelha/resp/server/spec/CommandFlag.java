@@ -1,4 +1,4 @@
-package io.sentinelha.resp.server;
+package io.sentinelha.resp.server.spec;
 
 /** What is special about a command, in the order and the words of COMMAND INFO. */
 public enum CommandFlag {
