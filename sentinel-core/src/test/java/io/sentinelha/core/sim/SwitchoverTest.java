@@ -2,7 +2,9 @@ package io.sentinelha.core.sim;
 
 import static io.sentinelha.core.sim.World.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
@@ -11,7 +13,9 @@ import io.sentinelha.core.engine.Reply;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -141,6 +145,28 @@ final class SwitchoverTest {
     world.run(3_000);
     assertThat(replies).hasSize(1);
     assertThat(replies.get(0).toString()).contains("not watched any more");
+  }
+
+  /** The leader still waits for the replicas to follow when the others replace the new primary. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aTargetThatDiesAtOnceHasBeenThePrimary(long seed) {
+    World world = busy(seed);
+    DataServer target = world.data(2);
+    world.network.cut(world.data(3), target);
+    order(world, Optional.of(target.address));
+    world.until("it is answered", () -> !replies.isEmpty(), 2_000);
+    target.kill();
+    world.run(20_000);
+
+    Map<Long, Account> last = new TreeMap<>();
+    world.supervisor(1).accounts.forEach(account -> last.put(account.epoch(), account));
+    assertThat(last.values())
+        .filteredOn(account -> account.outcome() == Account.Outcome.SWITCHED)
+        .extracting(Account::from, account -> account.to().orElseThrow())
+        .containsExactly(
+            tuple(world.data(1).address, target.address),
+            tuple(target.address, primaries(world).get(0).address));
   }
 
   private enum Fault {

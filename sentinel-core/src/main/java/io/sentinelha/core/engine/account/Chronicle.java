@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
@@ -296,14 +297,29 @@ public final class Chronicle implements FailoverObserver {
 
   @Override
   public void movedBy(Peer teller, Endpoint where, Epoch in) {
+    Optional<DataNode> replaced = announcedHere().filter(own -> !own.address.equals(where));
+    replaced.ifPresent(own -> switched(own.address));
     begin(in);
-    if (!aftermath.isCounting()) { // What an own promotion noted first counts.
+    if (replaced.isPresent()) {
+      from = Optional.of(replaced.get().address);
+      aftermath.count(LossCount.beginBehind(replaced.get(), where));
+    } else if (!aftermath.isCounting()) { // What an own promotion noted first counts.
       aftermath.count(countLoss(where));
     }
     to = Optional.of(where);
     leader = leader.or(() -> votes.winner(needed()));
     note(What.SWITCHED, where, "told by " + teller.runId);
     finish(Outcome.SWITCHED, "");
+  }
+
+  /** The node that this supervisor has made the primary, while replicas are still pointed at it. */
+  private Optional<DataNode> announcedHere() {
+    return !ctx.release.isFirst()
+            && open
+            && primary.failover() instanceof Reconfiguring r
+            && r.fenced()
+        ? Optional.of(r.promoted())
+        : Optional.empty();
   }
 
   @Override

@@ -53,19 +53,25 @@ record LossCount(
     Life life = lives.endedFor(primary, successor);
     boolean isHeld = life.isHeld() && primary.handover instanceof Handover.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
-    return of(primary, successor, life)
+    return of(former, successor, life)
         .heard(Optional.of(life), lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);
   }
 
   /** The same as the first release did it. */
   static LossCount beginAsFirst(WatchedPrimary primary, Endpoint successor) {
-    return of(primary, successor, Life.of(primary.node()));
+    return of(primary.node(), successor, Life.of(primary.node()));
   }
 
-  private static LossCount of(WatchedPrimary primary, Endpoint successor, Life life) {
+  /** The same for a node that was replaced before the failover that promoted it had ended. */
+  static LossCount beginBehind(DataNode promoted, Endpoint successor) {
+    Life life = Life.of(promoted);
+    return of(promoted, successor, life).heard(Optional.of(life), Times.NEVER, false, Times.NEVER);
+  }
+
+  private static LossCount of(DataNode former, Endpoint successor, Life life) {
     LossCount count =
         new LossCount(
-            primary.node().address,
+            former.address,
             successor,
             life.stream(),
             life.offset(),
@@ -77,7 +83,10 @@ record LossCount(
             Times.NEVER,
             false,
             Times.NEVER);
-    for (DataNode replica : primary.replicas()) {
+    for (DataNode replica : former.primary.nodes()) {
+      if (replica == former) {
+        continue;
+      }
       if (replica.address.equals(successor)) {
         count = count.withFork(replica);
       } else if (count.isOf(replica)) {
