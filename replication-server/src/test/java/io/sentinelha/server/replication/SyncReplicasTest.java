@@ -155,6 +155,19 @@ final class SyncReplicasTest {
   }
 
   @Test
+  void soDoesThatOfAScriptThatDoesNotNameItsKeys() throws Exception {
+    String once =
+        "if redis.call('exists', 'j') == 1 then return 0 end return redis.call('incr', 'j')";
+    try (TestServer server = server("--sync-replicas-timeout", "200");
+        RawClient client = server.connect()) {
+      assertThat(client.call("eval", once, "0")).isEqualTo(UNCONFIRMED);
+      assertThat(client.call("eval", once, "0")).as("again").isEqualTo(UNCONFIRMED);
+      assertThat(client.call("eval", "return redis.call('exists', 'other')", "0"))
+          .isEqualTo(":0\r\n");
+    }
+  }
+
+  @Test
   void aNewMasterConfirmsWhatTheOldOneWroteOnlyWithItsReplicas() throws Exception {
     try (TestServer server = server("--sync-replicas-timeout", "200");
         RawClient client = server.connect()) {

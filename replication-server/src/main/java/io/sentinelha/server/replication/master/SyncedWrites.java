@@ -163,6 +163,8 @@ public final class SyncedWrites implements ReplyGate {
     if ((command.has(CommandFlag.WRITE) || isWritingScript) && counts) {
       mayWrite = true;
       restsOn = Math.max(restsOn, unconfirmed.runs(command, args));
+    } else if (mayWrite && command.has(CommandFlag.READONLY)) { // Scripts need not name their keys.
+      restsOn = Math.max(restsOn, unconfirmed.reads(command, args));
     }
   }
 

@@ -62,6 +62,16 @@ final class Unconfirmed {
     return upTo;
   }
 
+  /** A script that may change data reads; returns up to where what it sees rests on the stream. */
+  long reads(Command command, Args args) {
+    int before = count;
+    boolean wasAnywhere = anywhere;
+    long upTo = runs(command, args);
+    count = before;
+    anywhere = wasAnywhere;
+    return upTo;
+  }
+
   /** Returns whether these are all keys that it may change. */
   private boolean take(Command command, Args args) {
     for (KeySpec spec : command.keys()) {
