@@ -198,6 +198,7 @@ public final class BitCommands implements CommandFamily {
       sources[i] = string == null ? Slice.of(new byte[0]) : Items.text(string);
       length = Math.max(length, sources[i].length());
     }
+    StringChanges.requireHeap(call, length);
     byte[] result = Bits.combine(operation, sources, length);
     Object old = call.find(2);
     if (length > 0) {

@@ -95,6 +95,7 @@ final class StringChanges {
     Object old = call.findString(1);
     int length = old == null ? 0 : Items.textLength(old);
     requireLength(call, length + (long) args.length(2));
+    requireHeap(call, length + (long) args.length(2));
     if (old == null) {
       call.putString(1, null, args.buffer(), args.start(2), args.length(2), Items.NEVER, false);
     } else {
@@ -125,6 +126,9 @@ final class StringChanges {
 
   /** Writes a part of the string of argument 1, which was just found; what is missing is zeros. */
   static void write(Call call, @Nullable Object old, int at, Slice text) {
+    if (old == null || at + text.length() > Items.textLength(old)) {
+      requireHeap(call, at + text.length());
+    }
     if (old == null) {
       byte[] padded = new byte[at + text.length()];
       System.arraycopy(text.array(), text.start(), padded, at, text.length());
@@ -154,6 +158,10 @@ final class StringChanges {
     if (length > Arguments.longestString(call)) {
       throw CommandError.TOO_LONG;
     }
+  }
+
+  /** Refuses to make a string so long if the heap has no room for that. */
+  static void requireHeap(Call call, long length) {
     if (length > 1 << 20 && !LinkRole.repeats(call.client())) {
       call.engine().eviction().requireHeap(2 * length); // It is copied as it grows.
     }
