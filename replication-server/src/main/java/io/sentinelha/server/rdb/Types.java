@@ -24,6 +24,7 @@ final class Types {
   static final int STREAM_2 = 19;
   static final int SET_LISTPACK = 20;
   static final int STREAM_3 = 21;
+  static final int HASH_TIMED_OF_VALKEY = 22;
   static final int HASH_TIMED = 24;
   static final int HASH_TIMED_LISTPACK = 25;
   static final int STREAM_4 = 26;

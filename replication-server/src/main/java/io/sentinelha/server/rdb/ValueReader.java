@@ -38,6 +38,7 @@ public final class ValueReader {
             yield hash(new Ziplist(in.string(), at));
           }
           case Types.HASH_LISTPACK -> packedHash(in);
+          case Types.HASH_TIMED_OF_VALKEY -> throw timedField(in);
           case Types.HASH_TIMED -> timedHash(in);
           case Types.HASH_TIMED_LISTPACK -> timedPackedHash(in);
           case Types.LIST_ZIPLIST -> ziplist(in);
@@ -257,7 +258,11 @@ public final class ValueReader {
   /** A field that should vanish some day and never does is worse than no data. */
   private static void refuseTime(RdbInput in, long time) throws RdbException {
     if (time != 0) {
-      throw in.corrupt("a field of a hash has a time to live, which this server does not have");
+      throw timedField(in);
     }
+  }
+
+  private static RdbException timedField(RdbInput in) {
+    return in.corrupt("a field of a hash has a time to live, which this server does not have");
   }
 }

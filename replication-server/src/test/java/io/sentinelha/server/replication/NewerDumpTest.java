@@ -51,8 +51,12 @@ final class NewerDumpTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"redis-8.8-idmp.rdb, XADD IDMP", "redis-8.8-xnack.rdb, XNACK"})
-  void whatAStreamWouldLoseIsRefusedByName(String file, String name) throws IOException {
+  @CsvSource({
+    "redis-8.8-idmp.rdb, XADD IDMP",
+    "redis-8.8-xnack.rdb, XNACK",
+    "valkey-9.1-hexpire.rdb, a field of a hash has a time to live"
+  })
+  void whatWouldBeLostIsRefusedByName(String file, String name) throws IOException {
     try (InputStream dump = NewerDumpTest.class.getResourceAsStream(file)) {
       RdbReader reader =
           new RdbReader(
