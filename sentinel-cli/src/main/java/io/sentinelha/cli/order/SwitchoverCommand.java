@@ -27,10 +27,10 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:done: the new master takes writes, and the old one follows it",
-      "1:refused or given up; the reason is on standard error, and the old master takes writes",
+      "1:refused or given up; the reason is on standard error. The old master stays one, unless it has failed",
       "2:wrong usage of the command line",
       "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
+      "4:no supervisor answers at that address, or it went meanwhile: ask another where the master is",
       "6:the new master takes writes, but the old one does not answer: it may hang",
       "7:the supervisor wants a password, or another one"
     },
