@@ -37,7 +37,8 @@ final class FullHeapTest {
             .contains("not enough memory");
         assertThat(ask(client, "SETRANGE", "huge", "400000000", "x")).startsWith("OOM");
         assertThat(ask(client, "SETBIT", "huge", "4000000000", "1")).startsWith("OOM");
-        assertThat(ask(client, "BITFIELD", "huge", "SET", "u8", "4000000000", "1")).startsWith("OOM");
+        assertThat(ask(client, "BITFIELD", "huge", "SET", "u8", "4000000000", "1"))
+            .startsWith("OOM");
         String answer = "OK";
         for (int key = 0; answer.equals("OK"); key++) {
           answer = ask(client, "SET", "key" + key, value);
