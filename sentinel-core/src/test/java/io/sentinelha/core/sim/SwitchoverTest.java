@@ -167,6 +167,12 @@ final class SwitchoverTest {
         .containsExactly(
             tuple(world.data(1).address, target.address),
             tuple(target.address, primaries(world).get(0).address));
+    assertThat(last.values())
+        .filteredOn(account -> account.from().equals(target.address))
+        .flatExtracting(account -> account.loss().stream().toList())
+        .as("nobody has heard the target's last word")
+        .isNotEmpty()
+        .noneMatch(Account.Loss::isExact);
   }
 
   private enum Fault {
