@@ -77,6 +77,7 @@ public final class Lineage implements Observer {
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address)
           && isUsable(leader, other)
+          && !goesOnFrom(report, leader, other.address())
           && !hasLess(leader, other.address(), report, lost)
           && isBetter(leader, other.address(), lost, foreign && !continues(lost, report))) {
         throw new Violation(
@@ -104,6 +105,15 @@ public final class Lineage implements Observer {
 
   private static boolean continues(Optional<History> lost, NodeInfo node) {
     return lost.flatMap(l -> node.history().filter(h -> h.previousId().equals(l.id()))).isPresent();
+  }
+
+  /** Whether the chosen one is linked, maybe through another, and has all that this one has. */
+  private boolean goesOnFrom(NodeInfo chosen, Supervisor leader, Endpoint address) {
+    return chosen.role().equals(Optional.of(Role.REPLICA))
+        && chosen.linkDownSeconds() == 0
+        && history(leader, address)
+            .flatMap(has -> chosen.history().map(kept -> kept.kinshipOf(has)))
+            .equals(Optional.of(Kinship.PRIOR));
   }
 
   /** Whether its stream is the one with which another replica went on to follow the primary. */
