@@ -74,8 +74,11 @@ public final class Lossless {
         ctx, new Request.FenceReplica(epoch, up), replica.primary.settings.renamedCommands());
   }
 
+  /** One that is loading cannot say yet what it has. */
   private static List<DataNode> cutOff(WatchedPrimary primary, long epoch) {
-    return primary.replicas().stream().filter(r -> r.cutOff.isIn(epoch) || isSuccessor(r)).toList();
+    return primary.replicas().stream()
+        .filter(r -> (r.cutOff.isIn(epoch) && !r.isLoading) || isSuccessor(r))
+        .toList();
   }
 
   /** How many must be cut off: all but k−1 of those that may have confirmed writes. */
@@ -273,8 +276,9 @@ public final class Lossless {
         replica.wantInfo();
       }
       case STALE -> {
-        Epoch theirs = new Epoch(answer.epoch());
-        if (theirs.isAfter(ctx.currentEpoch)) {
+        if (ctx.currentEpoch.believes(answer.epoch())
+            && answer.epoch() > ctx.currentEpoch.value()) {
+          Epoch theirs = new Epoch(answer.epoch());
           ctx.durability.whenSafe(ctx.durability.change(), List.of(replica.primary.adopt(theirs)));
         }
       }

@@ -1,0 +1,52 @@
+package io.sentinelha.core.engine.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Event.FenceOutcome;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What replicas may answer to the leader that cuts them off. */
+final class LosslessTest {
+
+  private final Trio trio = new Trio("lossless");
+
+  @BeforeEach
+  void thePrimaryIsSilentAndALeaderElected() {
+    trio.pass(2_500, Trio.UNLINKED, () -> {});
+    assertThat(trio.events()).contains("+elected-leader").doesNotContain("+selected-slave");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FENCED", "UNKNOWN"})
+  void oneThatIsLoadingDoesNotCountUntilItKnowsWhatItHas(FenceOutcome outcome) {
+    Trio.REPLICAS.forEach(replica -> answer(replica, outcome, 1));
+    trio.report(Trio.FIRST, Trio.UNLINKED);
+    trio.report(Trio.SECOND, Trio.UNLINKED + "\r\nloading:1");
+    trio.subject.pass(600);
+    assertThat(trio.events()).doesNotContain("+selected-slave");
+
+    trio.report(Trio.SECOND, Trio.UNLINKED);
+    trio.subject.pass(100);
+    assertThat(trio.events()).contains("+selected-slave");
+  }
+
+  @Test
+  void aLaterEpochIsAdoptedUnlessItIsAbsurd() {
+    answer(Trio.FIRST, FenceOutcome.STALE, 999_999_999_999_999_999L);
+    assertThat(trio.subject.view().currentEpoch().value()).isEqualTo(1);
+
+    answer(Trio.SECOND, FenceOutcome.STALE, 7);
+    assertThat(trio.subject.view().currentEpoch().value()).isEqualTo(7);
+  }
+
+  private void answer(Endpoint replica, FenceOutcome outcome, long epoch) {
+    Effect.Open open = trio.subject.channel(replica);
+    trio.subject.feed(new Event.FenceAnswered(open.link(), open.attempt(), outcome, epoch, 1_000));
+  }
+}
