@@ -68,17 +68,20 @@ final class NightShiftTest {
   }
 
   @Test
-  void aChangedPasswordIsNamedAsTheCause() throws Exception {
+  void aChangedPasswordIsNamedAndReplacesOnlyAMasterWithoutReplicas() throws Exception {
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
       master.call("CONFIG", "SET", "requirepass", "changed");
       master.call("CLIENT", "KILL", "TYPE", "normal");
 
+      expect("status", 5, "refuses the supervisors' login", "auth-pass");
+      expect("doctor", 5, "is refused by 127.0.0.1:" + group.primary().port, "auth-pass");
+
+      master.call("CLIENT", "KILL", "TYPE", "replica"); // They cannot log in again either.
       group.awaitFailover(group.primary());
 
       expect("explain", 0, "was failed over", "NOAUTH");
-      expect("doctor", 6, "is refused by 127.0.0.1:" + group.primary().port, "auth-pass");
     }
   }
 

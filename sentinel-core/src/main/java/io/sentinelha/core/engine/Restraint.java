@@ -7,4 +7,9 @@ package io.sentinelha.core.engine;
  * @param until the moment at which that ends
  * @param reason for people
  */
-public record Restraint(long until, String reason) {}
+public record Restraint(long until, String reason) {
+
+  /** A reason that lasts for as long as it is true, whatever {@code until} says at the moment. */
+  public static final String LOGIN_REFUSED =
+      "the master runs and a replica follows it, but it refuses the supervisors' login";
+}

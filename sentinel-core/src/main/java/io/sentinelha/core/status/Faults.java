@@ -3,6 +3,7 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.QuorumCheck;
+import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -128,19 +129,21 @@ final class Faults {
                   "no replica is fit",
                   "mend a replica; 'sentinel what-if' says why each is unfit"));
     }
-    return primary
-        .restraint()
-        .filter(r -> r.until() > now)
-        .map(
-            r ->
-                Finding.warning(
-                    "paused",
-                    "held back for another "
-                        + (r.until() - now) / 1_000
-                        + " s ("
-                        + r.reason()
-                        + ")",
-                    "wait; 'sentinel resume' ends a pause, 'sentinel failover' promotes a replica now"));
+    return primary.restraint().filter(r -> r.until() > now).map(this::heldBack);
+  }
+
+  private Finding heldBack(Restraint restraint) {
+    if (restraint.reason().equals(Restraint.LOGIN_REFUSED)) {
+      return Finding.warning(
+          "paused",
+          restraint.reason(),
+          "give them its password: sentinel set --all " + primary.name() + " auth-pass PASSWORD");
+    }
+    long seconds = (restraint.until() - now) / 1_000;
+    return Finding.warning(
+        "paused",
+        "held back for another " + seconds + " s (" + restraint.reason() + ")",
+        "wait; 'sentinel resume' ends a pause, 'sentinel failover' promotes a replica now");
   }
 
   private Optional<Finding> disagreement() {

@@ -30,7 +30,7 @@ public final class Restraints {
     }
     return isCooling
         ? Optional.of(new Restraint(rested, "the last failover is younger than failover-cooldown"))
-        : LastPrimary.awaited(ctx, primary);
+        : LockedPrimary.kept(ctx, primary).or(() -> LastPrimary.awaited(ctx, primary));
   }
 
   /** Whether a primary that is objectively down must wait; that is told once. */
