@@ -5,6 +5,7 @@ import io.sentinelha.bench.server.MemoryBench;
 import io.sentinelha.bench.server.ReplicationBench;
 import io.sentinelha.bench.server.SaveBench;
 import io.sentinelha.bench.server.ServerBench;
+import io.sentinelha.bench.server.UsersBench;
 import io.sentinelha.bench.supervisor.FailoverBench;
 import io.sentinelha.bench.supervisor.FootprintBench;
 import io.sentinelha.bench.supervisor.PartitionBench;
@@ -28,6 +29,7 @@ import picocli.CommandLine.Command;
       FootprintBench.class,
       ServerBench.class,
       MemoryBench.class,
+      UsersBench.class,
       SaveBench.class,
       ReplicationBench.class,
       FullSyncBench.class,

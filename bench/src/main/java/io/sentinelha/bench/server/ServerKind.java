@@ -40,11 +40,12 @@ record ServerKind(String name, List<String> program) {
    * @param folder for all servers; this one gets a folder in it
    * @param role what it is here for, another for each that runs at the same time
    */
-  ServerProcess start(Path folder, String role) throws IOException {
+  ServerProcess start(Path folder, String role, String... directives) throws IOException {
     int port = Ports.free(1).get(0);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("--port", Integer.toString(port), "--save", ""));
     command.addAll(List.of("--repl-diskless-sync-delay", "0"));
+    command.addAll(List.of(directives));
     ServerProcess server =
         ServerProcess.start(command, folder.resolve(name + "-" + role), role, port);
     try {

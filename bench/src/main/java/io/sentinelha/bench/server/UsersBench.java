@@ -1,0 +1,76 @@
+package io.sentinelha.bench.server;
+
+import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.group.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** What a large file of users costs at the start. */
+@Command(
+    name = "users",
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    description =
+        "Starts the bundled server and redis-server by turns with an aclfile, each of whose users has"
+            + " a password and keys of its own. Compares the time until the first answer, and the"
+            + " resident memory then.")
+public final class UsersBench implements Callable<Integer> {
+
+  private record Start(double millis, double mib) {}
+
+  @Option(names = "--users", description = "How many.")
+  private int users = 100_000;
+
+  @Option(names = "--rounds", converter = Positive.class, description = "Starts of each server.")
+  private int rounds = 7;
+
+  @Option(names = "--ours", description = "The bundled server's command line.")
+  private String program = "bin/sentinel server";
+
+  @Override
+  public Integer call() throws IOException {
+    Path folder = Files.createTempDirectory("users-bench");
+    Path file = folder.resolve("users.acl");
+    Files.write(file, IntStream.range(0, users).mapToObj(UsersBench::line).toList());
+    List<Start> ours = new ArrayList<>();
+    List<Start> redis = new ArrayList<>();
+    for (int i = 1; i <= rounds; i++) {
+      System.err.printf("round %d of %d%n", i, rounds);
+      ours.add(start(ServerKind.ours(program), folder, file));
+      redis.add(start(ServerKind.redis(), folder, file));
+    }
+    Files.delete(file);
+    System.out.println("medians               ours    redis  ratio");
+    print("first answer, ms", ours, redis, Start::millis);
+    print("resident, MiB", ours, redis, Start::mib);
+    return 0;
+  }
+
+  private static String line(int number) {
+    return "user u%1$d on >p%1$d ~k%1$d:* +@read +set".formatted(number);
+  }
+
+  private static Start start(ServerKind kind, Path folder, Path file) throws IOException {
+    long began = System.nanoTime();
+    try (ServerProcess server = kind.start(folder, "master", "--aclfile", file.toString())) {
+      return new Start(Figures.millis(began, System.nanoTime()), server.residentKib() / 1024.0);
+    }
+  }
+
+  private static void print(
+      String what, List<Start> ours, List<Start> redis, ToDoubleFunction<Start> figure) {
+    double mine = Figures.of(ours, figure).median();
+    double theirs = Figures.of(redis, figure).median();
+    System.out.printf(Locale.ROOT, "%-17s %8.0f %8.0f %6.2f%n", what, mine, theirs, mine / theirs);
+  }
+}
