@@ -17,9 +17,8 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ public final class Acl implements Access {
   private final UserRules rules;
   private final Function<Client, String> describe;
   private final AclLog log = new AclLog();
-  private Map<String, AclUser> users = new TreeMap<>();
+  private Users users = new Users();
   private AclUser defaultUser;
   private @Nullable Keeper keeper;
 
@@ -91,7 +90,7 @@ public final class Acl implements Access {
 
   /** Looks at all the others only if this may have been the last one with limits. */
   private void put(AclUser user) {
-    AclUser before = users.put(user.name(), user);
+    Users.Entry before = users.put(user.name(), user);
     if (before != null && !before.mayEverything() && user.mayEverything()) {
       usersChanged();
     } else {
@@ -100,11 +99,11 @@ public final class Acl implements Access {
   }
 
   private void usersChanged() {
-    usersChanged(users.values().stream().allMatch(AclUser::mayEverything));
+    usersChanged(users.mayAllEverything());
   }
 
   private void usersChanged(boolean haveNoLimits) {
-    defaultUser = users.getOrDefault(DEFAULT, defaultUser);
+    defaultUser = Objects.requireNonNullElse(users.get(DEFAULT), defaultUser);
     everybodyMayAll = haveNoLimits;
     server.restricted(!everybodyMayAll);
   }
@@ -230,16 +229,16 @@ public final class Acl implements Access {
 
   @Override
   public boolean exists(String name) {
-    return users.containsKey(name);
+    return users.has(name);
   }
 
   public List<String> names() {
-    return List.copyOf(users.keySet());
+    return users.names();
   }
 
   /** {@code user NAME RULES}, sorted by name; one character per byte. */
   public List<String> lines() {
-    return users.values().stream().map(this::line).toList();
+    return users.all().map(this::line).toList();
   }
 
   /** Name and rules of each user, as {@code user} lines define them; see {@link ByteText}. */
@@ -300,7 +299,7 @@ public final class Acl implements Access {
   public int delete(Collection<String> names) {
     int count = 0;
     for (String name : names) {
-      if (users.remove(name) != null) {
+      if (users.remove(name)) {
         count++;
         endConnections(name);
       }
@@ -347,10 +346,10 @@ public final class Acl implements Access {
    * @throws IllegalArgumentException telling all that is wrong; nothing has changed then
    */
   void load(List<String> lines, String origin) {
-    Map<String, AclUser> loaded = rules.users(lines, origin);
-    loaded.computeIfAbsent(DEFAULT, name -> freshDefault());
-
-    users = loaded;
+    users = UserFileReader.read(rules, lines, origin);
+    if (!users.has(DEFAULT)) {
+      users.put(DEFAULT, freshDefault());
+    }
     usersChanged();
     server.clients().all().stream()
         .filter(client -> !client.user().equals(DEFAULT))

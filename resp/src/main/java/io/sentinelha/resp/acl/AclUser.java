@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A user: how to come in, and selectors of which one must allow a request. */
-final class AclUser {
+final class AclUser implements Users.Entry {
 
   /** Whether payloads of RESTORE are to be checked; only told, since they always are. */
   enum Sanitize {
@@ -59,7 +59,13 @@ final class AclUser {
     return selectors.get(0);
   }
 
-  boolean mayEverything() {
+  @Override
+  public AclUser build(String sameName) {
+    return this;
+  }
+
+  @Override
+  public boolean mayEverything() {
     return root().allowsEverything();
   }
 

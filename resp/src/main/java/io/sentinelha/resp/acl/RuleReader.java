@@ -58,7 +58,7 @@ public final class RuleReader {
    * @throws IllegalArgumentException with the words of a server that does not start with it
    */
   public void read(Path file) {
-    var unused = rules.users(AclFile.read(file), file.toString());
+    var unused = UserFileReader.read(rules, AclFile.read(file), file.toString());
   }
 
   /**

@@ -1,21 +1,15 @@
 package io.sentinelha.resp.acl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.sentinelha.resp.lines.Lines;
 import io.sentinelha.resp.server.CommandTable;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 
 /**
  * Reads the rules of ACL SETUSER into a user. Refusals are {@link IllegalArgumentException}s with
@@ -25,7 +19,7 @@ import java.util.regex.Pattern;
  */
 final class UserRules {
 
-  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+  private static final int HASH_DIGITS = 64;
 
   private final SelectorRules selectors;
 
@@ -33,8 +27,18 @@ final class UserRules {
   private final BooleanSupplier allChannels;
 
   UserRules(CommandTable table, BooleanSupplier allChannels) {
-    this.selectors = new SelectorRules(table);
+    this(new SelectorRules(table), allChannels);
+  }
+
+  private UserRules(SelectorRules selectors, BooleanSupplier allChannels) {
+    this.selectors = selectors;
     this.allChannels = allChannels;
+  }
+
+  /** Rules that mean the same whatever becomes of acl-pubsub-default. */
+  UserRules asTheyAreNow() {
+    boolean all = allChannels.getAsBoolean();
+    return new UserRules(selectors, () -> all);
   }
 
   SelectorRules selectors() {
@@ -86,49 +90,6 @@ final class UserRules {
     AclUser user = newUser(name);
     merge(words).forEach(rule -> apply(user, rule));
     return user;
-  }
-
-  /**
-   * The users of some lines, by name.
-   *
-   * @param lines {@code user NAME RULES}, one character per byte; blank ones and comments are
-   *     skipped
-   * @param origin of the lines, for messages
-   * @throws IllegalArgumentException telling all that is wrong
-   */
-  Map<String, AclUser> users(List<String> lines, String origin) {
-    Map<String, AclUser> users = new TreeMap<>();
-    List<String> problems = new ArrayList<>();
-    for (int i = 0; i < lines.size(); i++) {
-      String line = lines.get(i).strip();
-      if (!Lines.isSilent(line)) {
-        try {
-          AclUser user = user(line);
-          if (users.put(user.name(), user) != null) {
-            throw new IllegalArgumentException(
-                "WARNING: user '" + user.name() + "' found more than once");
-          }
-        } catch (IllegalArgumentException e) {
-          problems.add(origin + ":" + (i + 1) + ": " + e.getMessage() + ". ");
-        }
-      }
-    }
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(
-          String.join("", problems)
-              + "WARNING: ACL errors detected, no change to the previously active ACL rules was"
-              + " performed");
-    }
-    return users;
-  }
-
-  private AclUser user(String line) {
-    List<String> words = Arrays.stream(line.split(" ")).filter(word -> !word.isEmpty()).toList();
-    if (!words.get(0).equals("user") || words.size() < 2) {
-      throw new IllegalArgumentException("should start with user keyword followed by the username");
-    }
-    String name = new String(words.get(1).getBytes(ISO_8859_1), UTF_8);
-    return user(name, words.subList(2, words.size()));
   }
 
   /** Applies a rule. */
@@ -202,7 +163,7 @@ final class UserRules {
   }
 
   private static String checked(String hash) {
-    if (!HASH.matcher(hash).matches()) {
+    if (!isHash(hash, 0, hash.length())) {
       throw new IllegalArgumentException(
           "The password hash must be exactly 64 characters and contain only lowercase hexadecimal"
               + " characters");
@@ -210,10 +171,25 @@ final class UserRules {
     return hash;
   }
 
+  /** Whether a part of a text has the form of a hash. */
+  static boolean isHash(String text, int from, int to) {
+    for (int at = from; at < to; at++) {
+      char digit = text.charAt(at);
+      if ((digit < '0' || digit > '9') && (digit < 'a' || digit > 'f')) {
+        return false;
+      }
+    }
+    return to - from == HASH_DIGITS;
+  }
+
   /** The hash that is kept instead of a password. */
   static String hash(byte[] password) {
+    return HexFormat.of().formatHex(sha256().digest(password));
+  }
+
+  static MessageDigest sha256() {
     try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(password));
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java platform has SHA-256", e);
     }

@@ -1,0 +1,179 @@
+package io.sentinelha.resp.acl;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sentinelha.resp.lines.Lines;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Reads the lines of an aclfile, once.
+ *
+ * <p>A large file is made by a program: its lines differ in names, passwords and patterns, and none
+ * of these makes a line right or wrong. So only the first line of each shape is read rule by rule.
+ * The others stay text, with hashes for passwords, until somebody asks for their user.
+ */
+final class UserFileReader {
+
+  private static final String KEYWORD = "user ";
+  private static final int MOST_SHAPES = 1_000;
+
+  /** What the users of lines of one shape have in common. */
+  private record Shape(UserRules rules, boolean mayEverything) {}
+
+  private record Unbuilt(Shape shape, String words) implements Users.Entry {
+
+    @Override
+    public AclUser build(String name) {
+      return shape.rules.user(name, split(words));
+    }
+
+    @Override
+    public boolean mayEverything() {
+      return shape.mayEverything;
+    }
+  }
+
+  private final UserRules rules;
+  private final Map<String, Shape> shapes = new HashMap<>();
+  private final Users users = new Users();
+  private final MessageDigest digest = UserRules.sha256();
+
+  /** The present line's rules without what is a user's own. */
+  private final StringBuilder outline = new StringBuilder();
+
+  /** The present line's rules without a password. */
+  private final StringBuilder kept = new StringBuilder();
+
+  private UserFileReader(UserRules rules) {
+    this.rules = rules.asTheyAreNow();
+  }
+
+  /**
+   * The users of some lines.
+   *
+   * @param lines {@code user NAME RULES}, one character per byte; blank ones and comments are
+   *     skipped
+   * @param origin of the lines, for messages
+   * @throws IllegalArgumentException telling all that is wrong
+   */
+  static Users read(UserRules rules, List<String> lines, String origin) {
+    UserFileReader reader = new UserFileReader(rules);
+    List<String> problems = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      try {
+        if (!Lines.isSilent(line)) {
+          reader.take(line);
+        }
+      } catch (IllegalArgumentException e) {
+        problems.add(origin + ":" + (i + 1) + ": " + e.getMessage() + ". ");
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(
+          String.join("", problems)
+              + "WARNING: ACL errors detected, no change to the previously active ACL rules was"
+              + " performed");
+    }
+    return reader.users;
+  }
+
+  private void take(String line) {
+    if (!line.startsWith(KEYWORD)) {
+      throw new IllegalArgumentException("should start with user keyword followed by the username");
+    }
+    int from = startOfWord(line, KEYWORD.length());
+    int to = endOfWord(line, from);
+    String name = new String(line.substring(from, to).getBytes(ISO_8859_1), UTF_8);
+    if (users.put(name, entry(name, line, to)) != null) {
+      throw new IllegalArgumentException("WARNING: user '" + name + "' found more than once");
+    }
+  }
+
+  private Users.Entry entry(String name, String line, int rulesAt) {
+    boolean hasShape = outline(line, rulesAt);
+    Shape shape = hasShape ? shapes.get(outline.toString()) : null;
+    if (shape != null) {
+      return new Unbuilt(shape, kept.toString());
+    }
+    AclUser user = rules.user(name, split(line.substring(rulesAt)));
+    if (hasShape && shapes.size() < MOST_SHAPES) {
+      shapes.put(outline.toString(), new Shape(rules, user.mayEverything()));
+    }
+    return user;
+  }
+
+  /** False if a rule depends on what others say in detail: a removal, or a part of a selector. */
+  private boolean outline(String line, int rulesAt) {
+    outline.setLength(0);
+    kept.setLength(0);
+    int from = startOfWord(line, rulesAt);
+    while (from < line.length()) {
+      int to = endOfWord(line, from);
+      char first = line.charAt(from);
+      if (first == '(' || first == '<' || first == '!') {
+        return false;
+      }
+      if (first == '>') {
+        byte[] password = line.substring(from + 1, to).getBytes(ISO_8859_1);
+        kept.append('#').append(HexFormat.of().formatHex(digest.digest(password)));
+      } else {
+        kept.append(line, from, to);
+      }
+      kept.append(' ');
+      int own = ownPart(line, from, to);
+      outline.append(line, from, own).append(own < to ? "\n " : " "); // No line has a line feed.
+      from = startOfWord(line, to);
+    }
+    return true;
+  }
+
+  /**
+   * Where a rule's password, hash or pattern begins; its end if it has none that any may replace.
+   */
+  private static int ownPart(String line, int from, int to) {
+    return switch (line.charAt(from)) {
+      case '>' -> from + 1;
+      case '#' -> UserRules.isHash(line, from + 1, to) ? from + 1 : to;
+      case '~', '&' -> isPlainPattern(line, from + 1, to) ? from + 1 : to;
+      case '%' -> {
+        int pattern = line.indexOf('~', from) + 1;
+        yield pattern > 0 && isPlainPattern(line, pattern, to) ? pattern : to;
+      }
+      default -> to;
+    };
+  }
+
+  private static boolean isPlainPattern(String line, int from, int to) {
+    for (int at = from; at < to; at++) {
+      if (line.charAt(at) < ' ') {
+        return false;
+      }
+    }
+    return to - from > 1 || (to - from == 1 && line.charAt(from) != '*');
+  }
+
+  private static int startOfWord(String line, int from) {
+    int at = from;
+    while (at < line.length() && line.charAt(at) == ' ') {
+      at++;
+    }
+    return at;
+  }
+
+  private static int endOfWord(String line, int from) {
+    int blank = line.indexOf(' ', from);
+    return blank < 0 ? line.length() : blank;
+  }
+
+  private static List<String> split(String words) {
+    return Arrays.stream(words.split(" ")).filter(word -> !word.isEmpty()).toList();
+  }
+}
