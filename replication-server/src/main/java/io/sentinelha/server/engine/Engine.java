@@ -105,7 +105,7 @@ public final class Engine extends CommandServer {
     eviction =
         new Eviction(
             this, executor, databases, keys, blocking, observed.latency(), memory, registry());
-    clientEviction = new ClientEviction(clients(), stats, registry());
+    clientEviction = new ClientEviction(clients(), stats, eviction::limit, registry());
     families.forEach(family -> family.register(registry));
     complete();
   }
@@ -334,7 +334,7 @@ public final class Engine extends CommandServer {
     stats.expiryNanos += took;
     observed.latency().add("expire-cycle", took);
     observed.cron();
-    clientEviction.enforce(eviction.limit());
+    clientEviction.enforce();
     memory.cron();
     runCron();
   }

@@ -6,10 +6,11 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Clients;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.Registry;
-import io.sentinelha.resp.server.loop.Transport;
 import io.sentinelha.server.observe.DataStats;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,17 +23,22 @@ public final class ClientEviction {
   /** As in Redis: below this nobody could stay connected to raise the limit again. */
   private static final long LEAST = 128 << 10;
 
-  private record Holder(Client client, long bytes) {}
-
   private final Clients clients;
   private final DataStats stats;
   private final TextSetting most =
       TextSetting.phrase("maxmemory-clients", "0", ClientEviction::normal);
 
-  public ClientEviction(Clients clients, DataStats stats, Registry registry) {
+  private final LongSupplier maxmemory;
+
+  /** What all held when each was last looked at. Clients that have gone since may be in it. */
+  private long sum;
+
+  public ClientEviction(
+      Clients clients, DataStats stats, LongSupplier maxmemory, Registry registry) {
+    this.maxmemory = maxmemory;
     this.clients = clients;
     this.stats = stats;
-    registry.setting(most);
+    registry.setting(most).onChange(this::limitChanged);
   }
 
   private static String normal(String text) {
@@ -57,37 +63,64 @@ public final class ClientEviction {
     return Integer.parseInt(text.substring(0, text.length() - 1));
   }
 
-  public void enforce(long maxmemory) {
-    String text = most.value();
-    long limit = text.endsWith("%") ? maxmemory / 100 * percent(text) : Long.parseLong(text);
-    if (limit == 0) {
-      return;
-    }
-    List<Holder> holders =
-        clients.all().stream()
-            .filter(client -> client.feed() == null && client.attachment(LinkRole.class) == null)
-            .filter(client -> !client.isNoEvict())
-            .map(client -> new Holder(client, bytes(client)))
-            .sorted(Comparator.comparingLong(Holder::bytes).reversed())
-            .toList();
-    long excess = holders.stream().mapToLong(Holder::bytes).sum() - Math.max(limit, LEAST);
-    for (Holder one : holders) {
-      if (excess > 0) {
-        log.warn(
-            "client {} holds {} bytes: cut off by maxmemory-clients",
-            one.client().transport().remote(),
-            one.bytes());
-        excess -= one.bytes();
-        stats.evictedClients++;
-        one.client().transport().close();
-      }
+  private void limitChanged() {
+    clients.onGrowth(most.value().equals("0") ? null : this::recount);
+    sum = Long.MAX_VALUE / 2; // Not known: everybody is counted when the next one is.
+  }
+
+  private void recount(Client client) {
+    DataSession session = DataSession.of(client);
+    long bytes = bytes(client);
+    sum += bytes - session.countedBytes;
+    session.countedBytes = bytes;
+    if (sum > limit()) {
+      enforce();
     }
   }
 
+  private long limit() {
+    String text = most.value();
+    long limit =
+        text.endsWith("%") ? maxmemory.getAsLong() / 100 * percent(text) : Long.parseLong(text);
+    return limit == 0 ? Long.MAX_VALUE : Math.max(limit, LEAST);
+  }
+
+  /** Counts everybody anew, and disconnects the largest until the rest is within the limit. */
+  public void enforce() {
+    long limit = limit();
+    if (limit == Long.MAX_VALUE) {
+      return;
+    }
+    List<Client> all = new ArrayList<>(clients.all());
+    all.forEach(client -> DataSession.of(client).countedBytes = bytes(client));
+    sum = all.stream().mapToLong(ClientEviction::counted).sum();
+    if (sum > limit) {
+      all.sort(Comparator.comparingLong(ClientEviction::counted).reversed());
+    }
+    for (int i = 0; sum > limit; i++) {
+      evict(all.get(i));
+    }
+  }
+
+  private void evict(Client client) {
+    log.warn(
+        "client {} holds {} bytes: cut off by maxmemory-clients",
+        client.transport().remote(),
+        counted(client));
+    sum -= counted(client);
+    DataSession.of(client).countedBytes = 0;
+    DataSession.of(client).isEvicted = true;
+    stats.evictedClients++;
+    client.transport().close();
+  }
+
+  private static long counted(Client client) {
+    return DataSession.of(client).countedBytes;
+  }
+
   private static long bytes(Client client) {
-    Transport transport = client.transport();
-    DataSession session = DataSession.of(client);
-    long queued = session.queue == null ? 0 : session.queuedBytes;
-    return transport.outputBytes() + transport.queryBytes() + queued;
+    boolean isLink = client.feed() != null || client.attachment(LinkRole.class) != null;
+    boolean isSpared = isLink || client.isNoEvict() || DataSession.of(client).isEvicted;
+    return isSpared ? 0 : client.memoryBytes();
   }
 }

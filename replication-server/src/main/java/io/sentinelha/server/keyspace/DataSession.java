@@ -27,6 +27,11 @@ public final class DataSession implements Session {
   final List<Watched> watched = new ArrayList<>();
   @Nullable Wait wait;
 
+  /** Its part in the sum that {@link ClientEviction} keeps. */
+  long countedBytes;
+
+  boolean isEvicted;
+
   public DataSession(Database db) {
     this.db = db;
   }
@@ -52,6 +57,11 @@ public final class DataSession implements Session {
   @Override
   public int queued() {
     return queue == null ? -1 : queue.size();
+  }
+
+  @Override
+  public long queuedBytes() {
+    return queue == null ? 0 : queuedBytes;
   }
 
   @Override

@@ -79,6 +79,7 @@ public final class Invalidations implements CommandObserver {
     Tracking wish = Tracking.of(client);
     boolean wasActive = isActive();
     trackers.remove(client);
+    prefixes.getOrDefault(client, List.of()).forEach(prefix -> client.forgotten(prefix.length));
     prefixes.remove(client);
     if (wish.on() && !client.isClosed()) {
       trackers.add(client);
@@ -89,6 +90,7 @@ public final class Invalidations implements CommandObserver {
                 .stream().map(ByteText::toBytes).toList());
       }
     }
+    prefixes.getOrDefault(client, List.of()).forEach(prefix -> client.remembered(prefix.length));
     if (isActive() && !wasActive) {
       server.dispatcher().observe(this);
     } else if (wasActive && !isActive()) {

@@ -9,6 +9,7 @@ import io.sentinelha.server.keyspace.DataSession.Watched;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** MULTI, EXEC, DISCARD, WATCH. */
 public final class Transactions {
@@ -65,11 +66,10 @@ public final class Transactions {
   public void watch(Client client, Bytes key) {
     DataSession session = DataSession.of(client);
     Database db = session.db();
-    for (Watched each : session.watched) {
-      if (each.db() == db && each.key().equals(key)) {
-        return;
-      }
+    if (db.watchers.getOrDefault(key, Set.of()).contains(client)) {
+      return;
     }
+    client.remembered(key.length());
     Object item = db.find(key.toArray());
     boolean expired = item != null && keys.isExpired(item);
     session.watched.add(new Watched(db, key, expired));
@@ -80,6 +80,7 @@ public final class Transactions {
   public void unwatch(Client client) {
     DataSession session = DataSession.of(client);
     for (Watched each : session.watched) {
+      client.forgotten(each.key().length());
       var watchers = each.db().watchers.get(each.key());
       if (watchers != null && watchers.remove(client) && watchers.isEmpty()) {
         each.db().watchers.remove(each.key());

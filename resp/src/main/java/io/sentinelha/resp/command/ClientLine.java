@@ -31,17 +31,12 @@ public final class ClientLine {
     line.append(" multi=").append(client.session().queued());
     line.append(" qbuf=").append(transport.queryBytes());
     line.append(" qbuf-free=").append(transport.queryFree());
-    line.append(" argv-mem=0 multi-mem=0");
+    line.append(" argv-mem=0 multi-mem=").append(client.session().queuedBytes());
     line.append(" rbs=").append(client.reply().capacity());
     line.append(" rbp=").append(client.reply().pending());
     line.append(" obl=0 oll=0");
     line.append(" omem=").append(transport.outputBytes());
-    line.append(" tot-mem=")
-        .append(
-            (long) transport.queryBytes()
-                + transport.queryFree()
-                + client.reply().capacity()
-                + transport.outputBytes());
+    line.append(" tot-mem=").append(client.memoryBytes());
     line.append(" events=").append(transport.outputBytes() > 0 ? "rw" : "r");
     line.append(" cmd=").append(last == null ? "NULL" : last.fullName());
     line.append(" user=").append(client.user());

@@ -147,6 +147,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
         server.end(this);
         return;
       }
+      server.server().clients().mayHaveGrown(from);
       runLeftover(from);
       return;
     }
@@ -387,6 +388,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
       }
       channel.flush();
       checkLimit();
+      server.server().clients().mayHaveGrown(to);
     }
     if (to.isClosing() && to.heldBytes() == 0 && !to.isPromisedReply()) {
       channel.writeAndFlush(channel.alloc().buffer(0)).addListener(ChannelFutureListener.CLOSE);

@@ -27,6 +27,9 @@ public final class Client {
     SKIP
   }
 
+  /** About what the tables take for a name that is remembered, beside the name itself. */
+  private static final int ENTRY_BYTES = 256;
+
   private final long id;
   private final Transport transport;
   private final Reply reply;
@@ -45,6 +48,7 @@ public final class Client {
   private boolean promisedReply;
   private boolean closed;
   private long writeOffset;
+  private long nameBytes;
   private @Nullable Feed feed;
   private @Nullable Outlet outlet;
   private @Nullable Command last;
@@ -195,6 +199,22 @@ public final class Client {
   /** Bytes of replies that are held back. */
   public long heldBytes() {
     return outlet == null ? 0 : outlet.held();
+  }
+
+  /** A name of that length is kept for it: a channel, a watched key, a prefix. */
+  public void remembered(int length) {
+    nameBytes += ENTRY_BYTES + length;
+  }
+
+  /** The end of {@link #remembered}. */
+  public void forgotten(int length) {
+    nameBytes -= ENTRY_BYTES + length;
+  }
+
+  /** All that it makes the server hold. */
+  public long memoryBytes() {
+    long requests = (long) transport.queryBytes() + transport.queryFree() + session.queuedBytes();
+    return requests + reply.capacity() + transport.outputBytes() + nameBytes;
   }
 
   /** What it is sent beside replies; null if nothing. */

@@ -18,6 +18,7 @@ public final class Clients {
   private final Map<Long, Client> all = new LinkedHashMap<>();
   private final List<Consumer<Client>> onClose = new ArrayList<>();
   private final Buffers buffers = new Buffers();
+  private @Nullable Consumer<Client> onGrowth;
   private long lastId;
 
   Clients(CommandServer server) {
@@ -61,6 +62,18 @@ public final class Clients {
   /** Runs this whenever a client is gone. */
   public void onClose(Consumer<Client> listener) {
     onClose.add(listener);
+  }
+
+  /** Runs this whenever a client may hold more memory than before; null for nothing. */
+  public void onGrowth(@Nullable Consumer<Client> listener) {
+    onGrowth = listener;
+  }
+
+  /** See {@link #onGrowth}. The client may have been disconnected afterwards. */
+  public void mayHaveGrown(Client client) {
+    if (onGrowth != null) {
+      onGrowth.accept(client);
+    }
   }
 
   public Collection<Client> all() {

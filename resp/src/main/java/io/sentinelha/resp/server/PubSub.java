@@ -63,6 +63,7 @@ public final class PubSub {
   public void subscribe(Client client, Kind kind, Bytes name) {
     if (kind.of(client).add(name)) {
       clients(kind, name).add(client);
+      client.remembered(name.length());
     }
     confirm(client, kind.subscribed, kind, name.toArray());
   }
@@ -104,6 +105,7 @@ public final class PubSub {
     if (!kind.of(client).remove(name)) {
       return;
     }
+    client.forgotten(name.length());
     Set<Client> clients = clients(kind, name);
     clients.remove(client);
     if (clients.isEmpty()) {

@@ -16,6 +16,11 @@ public interface Session {
     return -1;
   }
 
+  /** What those commands take. */
+  default long queuedBytes() {
+    return 0;
+  }
+
   /** Whether a key that it watches has changed. */
   default boolean isWatchedChanged() {
     return false;
