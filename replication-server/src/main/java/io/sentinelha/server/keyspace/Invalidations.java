@@ -50,6 +50,9 @@ public final class Invalidations implements CommandObserver {
   private long items;
   private boolean isAllDue;
 
+  /** Of a script that reads, the keys count that it names (Redis 7.0) and those it reads (7.2). */
+  private boolean hasScriptRead;
+
   public Invalidations(CommandServer server, Execution executor, Registry registry) {
     this.server = server;
     this.executor = executor;
@@ -102,25 +105,27 @@ public final class Invalidations implements CommandObserver {
   @Override
   public void ended(Client client, Command command, Args args, long nanos) {
     Client caller = executor.running(); // Of a script, if the command is a script's.
-    if (caller != null
-        && command.has(CommandFlag.READONLY)
-        && !command.isScript()
-        && Tracking.of(caller).remembersReads()) {
-      for (KeySpec spec : command.keys()) {
-        for (int position :
-            Objects.requireNonNullElse(spec.positions(command.name(), args), List.<Integer>of())) {
-          items +=
-              readers.computeIfAbsent(args.value(position), key -> new HashSet<>()).add(caller.id())
-                  ? 1
-                  : 0;
-        }
-      }
+    boolean reads = command.isScript() ? hasScriptRead : command.has(CommandFlag.READONLY);
+    hasScriptRead = !command.isScript() && executor.isInScript() && (reads || hasScriptRead);
+    if (caller != null && reads && Tracking.of(caller).remembersReads()) {
+      remember(caller, command, args);
     }
     while (mostKeys.value() > 0 && readers.size() > mostKeys.value()) {
       tellReaders(readers.keySet().iterator().next(), null);
     }
     if (!client.isInTransaction() && !server.isInTransaction()) {
       ClientTracking.ended(client, command);
+    }
+  }
+
+  private void remember(Client reader, Command command, Args args) {
+    for (KeySpec spec : command.keys()) {
+      for (int position :
+          Objects.requireNonNullElse(spec.positions(command.name(), args), List.<Integer>of())) {
+        if (readers.computeIfAbsent(args.value(position), k -> new HashSet<>()).add(reader.id())) {
+          items++;
+        }
+      }
     }
   }
 

@@ -28,6 +28,8 @@ final class TrackingTest {
       ON                | SET a 1; GET a             | RENAME a b
       ON                | SET a 1; GET a             | EXPIRE a 100
       ON                | EVAL redis.call('get','a') 1 a | INCR a
+      ON                | EVAL redis.call('get','a') 2 a b | INCR b
+      ON                | EVAL redis.call('ping') 1 a; GET b | INCR a; INCR b
       ON                | GET a                      | FLUSHALL
       ON OPTIN          | CLIENT CACHING YES; GET a; GET b | MSET a 1 b 2
       ON OPTOUT         | CLIENT CACHING NO; GET a; GET b  | MSET a 1 b 2
