@@ -21,7 +21,7 @@ final class ReplicationInfo {
     if (isReplica) {
       parts.upstream().info(line);
     }
-    List<Replica> replicas = parts.replicas().all();
+    List<Replica> replicas = parts.replicas().connected();
     line.accept("connected_slaves", replicas.size());
     if (settings.minReplicas.value() > 0 && settings.maxLag.value() > 0) {
       line.accept("min_slaves_good_slaves", parts.replicas().good());

@@ -166,4 +166,20 @@ final class ScriptsAtWorkTest {
       assertThat(ours.call("EVAL", queue, "0")).isEqualTo(":20000100000\r\n");
     }
   }
+
+  @Test
+  void aSlowScriptSeesAReplicaGo() throws Exception {
+    String waits = "while not redis.call('info', 'replication'):find('connected_slaves:0') do end";
+    try (Node ours = Node.ours(folder.resolve("ours"), "--lua-time-limit", "1");
+        Node real = Node.real(folder.resolve("real"));
+        RawClient caller = new RawClient(ours.port())) {
+      real.follow(ours).linked();
+      caller.send("EVAL", waits + " return 1", "0");
+      awaitBusy(ours);
+
+      real.line("REPLICAOF NO ONE");
+
+      assertThat(caller.receive()).isEqualTo(":1\r\n");
+    }
+  }
 }

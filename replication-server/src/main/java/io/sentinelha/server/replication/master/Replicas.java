@@ -43,6 +43,11 @@ public final class Replicas {
     return all;
   }
 
+  /** Without those whose connection has ended, which stay in {@link #all} during a slow script. */
+  public List<Replica> connected() {
+    return all.stream().filter(replica -> !replica.client().isClosing()).toList();
+  }
+
   /** Runs this whenever one has acknowledged something. */
   public void onAck(Runnable listener) {
     onAck.add(listener);
