@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.ClusterNode;
@@ -25,16 +24,13 @@ import io.sentinelha.quorum.roster.Saved;
 import io.sentinelha.quorum.roster.Surroundings;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -101,7 +97,7 @@ public final class Membership implements AutoCloseable {
 
   private final Map<Long, Consumer<Outcome>> commands = new HashMap<>();
   private final Deque<Held> held = new ArrayDeque<>();
-  private SortedMap<String, String> applied;
+  private final Installer installer;
   private Saved saved;
   private long version;
   private long savedVersion;
@@ -128,7 +124,7 @@ public final class Membership implements AutoCloseable {
     this.settings = settings;
     this.host = host;
     this.clock = clock;
-    this.applied = SharedPrimaries.of(state.primaries());
+    this.installer = new Installer(state, host);
     Member self = new Member(settings.self(), state.myId());
     Saved before = file.read().orElse(Saved.NOTHING);
     requireSameName(before, self);
@@ -185,7 +181,7 @@ public final class Membership implements AutoCloseable {
     keeper.start();
     act(
         cluster -> {
-          install(cluster.roster(), cluster.saved().isOut());
+          installer.install(cluster.roster(), cluster.saved().isOut());
           host.feed(new Event.Voters(electorate(cluster)));
         });
     seeker.start();
@@ -243,7 +239,7 @@ public final class Membership implements AutoCloseable {
     }
     for (Output output : node.drain()) {
       if (output instanceof Output.Installed installed) {
-        install(installed.roster(), installed.anew());
+        installer.install(installed.roster(), installed.anew());
       } else if (!(isFailing && output instanceof Output.Send)) { // Lost messages are sent again.
         held.add(new Held(version, output));
       }
@@ -261,40 +257,6 @@ public final class Membership implements AutoCloseable {
         roster.plain(),
         cluster.isAloneByOrder() ? 1 : settings.minVoters(),
         cluster.isChanging());
-  }
-
-  private void install(Roster roster, boolean anew) {
-    SortedMap<String, String> shared = anew ? afterFailovers(roster.shared()) : roster.shared();
-    SortedMap<String, String> before = anew ? SharedPrimaries.alike(applied, shared) : applied;
-    List<Event> scripts = new ArrayList<>();
-    if (anew) {
-      host.primaries().stream()
-          .filter(
-              primary -> shared.containsKey(primary.name()) && !before.containsKey(primary.name()))
-          .forEach(
-              primary ->
-                  scripts.addAll(SharedPrimaries.scripts(primary.name(), primary.settings())));
-      SharedPrimaries.orders(applied, before).forEach(host::feed);
-    }
-    if (roster.exists()) {
-      SharedPrimaries.orders(before, shared).forEach(host::feed);
-      scripts.forEach(host::feed);
-      applied = shared;
-    } else if (anew) {
-      applied = new TreeMap<>();
-    }
-  }
-
-  private SortedMap<String, String> afterFailovers(SortedMap<String, String> listed) {
-    SortedMap<String, String> shared = listed;
-    for (PrimaryView own : host.primaries()) {
-      if (!own.configEpoch().equals(Epoch.ZERO)) {
-        List<Endpoint> replicas = own.replicas().stream().map(NodeView::address).toList();
-        shared = SharedPrimaries.moved(shared, own.name(), own.node().address(), replicas);
-        applied = SharedPrimaries.moved(applied, own.name(), own.node().address(), replicas);
-      }
-    }
-    return shared;
   }
 
   private void saved(long done, String failure) {
@@ -481,7 +443,7 @@ public final class Membership implements AutoCloseable {
 
     @Override
     public SortedMap<String, String> shared() {
-      return applied;
+      return installer.applied();
     }
 
     @Override
