@@ -1,6 +1,8 @@
 package io.sentinelha.quorum.roster;
 
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.Franchise;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -70,19 +72,11 @@ public record Ledger(Roster roster, Attempt promised, Optional<Acceptance> accep
     return newer ? of(agreed) : this;
   }
 
-  /**
-   * Whether a vote in an election may be given. Only members vote, for members, with the same
-   * voters in mind, and never in an epoch that may have been decided by earlier voters.
-   *
-   * @param electorate the candidate's; 0 if it knows of none
-   */
+  /** See {@link Franchise#mayVote}. */
   public boolean mayVote(String voter, String candidate, long electorate, Epoch epoch) {
-    return !isChanging()
-        && roster.has(voter)
-        && (electorate == 0
-            ? roster.plain().contains(candidate)
-            : roster.has(candidate) && electorate == roster.electorate())
-        && epoch.isAfter(roster.floor());
+    List<String> voters = roster.members().stream().map(Member::id).toList();
+    return new Franchise(roster.electorate(), roster.floor(), voters, roster.plain(), isChanging())
+        .mayVote(voter, candidate, electorate, epoch);
   }
 
   /** Whether other voters may have been agreed already, without this member knowing. */

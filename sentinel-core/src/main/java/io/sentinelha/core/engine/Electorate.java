@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine;
 
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.Franchise;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,16 +40,10 @@ public record Electorate(
     return voters.contains(id) || plain.contains(id);
   }
 
-  /**
-   * Whether a supervisor that is one of these may vote.
-   *
-   * @param meant the version that the candidate means; 0 if it knows of none
-   */
+  /** See {@link Franchise#mayVote}. */
   public boolean mayVote(String voter, String candidate, long meant, Epoch epoch) {
-    return !isChanging
-        && voters.contains(voter)
-        && (meant == 0 ? plain.contains(candidate) : meant == version && voters.contains(candidate))
-        && epoch.isAfter(floor);
+    return new Franchise(version, floor, voters, plain, isChanging)
+        .mayVote(voter, candidate, meant, epoch);
   }
 
   /** What a candidate says of its electorate; 0 when there is none. */

@@ -35,7 +35,7 @@ record Mutation(
 
   /** Whether members that come and go find it, rather than masters that die. */
   boolean isOfCluster() {
-    return type.startsWith(QUORUM + "roster.");
+    return type.startsWith(QUORUM + "roster.") || type.equals(QUORUM + "Franchise");
   }
 
   /** Whether the world of a seed runs the code that is changed. */
@@ -52,11 +52,11 @@ record Mutation(
               "Council",
               "begin(change, ctx.roster().majority(), serves);",
               "begin(change, 1, serves);"),
-          roster(
+          quorum(
               "no epoch floor",
               "one leader for each epoch",
-              "Ledger",
-              "&& epoch.isAfter(roster.floor());",
+              "Franchise",
+              "&& epoch.isAfter(floor);",
               ";"),
           roster(
               "two changes at once",
