@@ -35,8 +35,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A supervisor's part in its cluster. Lives on the engine's thread, so that a vote and a change of
@@ -44,7 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Membership implements AutoCloseable {
 
-  private static final Logger log = LoggerFactory.getLogger("sentinel");
   private static final long BEAT_MILLIS = 1_000;
   private static final int TICKS_PER_LOOK = 10;
 
@@ -91,6 +88,7 @@ public final class Membership implements AutoCloseable {
   private final LongSupplier clock;
   private final ClusterNode node;
   private final Bus bus;
+  private final Post post;
   private final Keeper keeper;
   private final Seeker seeker;
   private final long born = System.currentTimeMillis();
@@ -133,6 +131,7 @@ public final class Membership implements AutoCloseable {
     this.saved = before;
     this.status = node.status();
     this.bus = buses.create(new Ear());
+    this.post = new Post(bus::send, bus::forget);
     this.keeper = new Keeper(file, this::saved);
     this.seeker =
         new Seeker(
@@ -194,6 +193,7 @@ public final class Membership implements AutoCloseable {
           cluster.tick(clock.getAsLong());
           if (++ticks % TICKS_PER_LOOK == 0) {
             cluster.met(clock.getAsLong(), host.plainVoters());
+            post.dropIdle(clock.getAsLong());
           }
         });
   }
@@ -281,7 +281,7 @@ public final class Membership implements AutoCloseable {
 
   private void perform(Output output) {
     if (output instanceof Output.Send send) {
-      send(send);
+      post.send(send.to(), send.letter(), clock.getAsLong());
     } else if (output instanceof Output.Answer answer) {
       Consumer<Outcome> then = commands.remove(answer.request());
       if (then != null) {
@@ -292,29 +292,8 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  private void send(Output.Send send) {
-    byte[] message = write(send.letter());
-    if (message.length > Bus.LONGEST_MESSAGE) {
-      log.error(
-          "{} cannot be told of the cluster's masters: they take {} bytes, and {} are the most",
-          send.to(),
-          message.length,
-          Bus.LONGEST_MESSAGE);
-    } else if (!send.to().equals(settings.self())) {
-      bus.send(send.to(), message);
-    }
-  }
-
   private void announce(Notice.Level level, String event, String words) {
     host.announce(new Notice(level, event, words));
-  }
-
-  private static byte[] write(Letter letter) {
-    try {
-      return Json.MAPPER.writeValueAsBytes(letter);
-    } catch (IOException e) {
-      throw new IllegalStateException("values are always JSON", e);
-    }
   }
 
   // Commands, from any thread.
@@ -401,14 +380,7 @@ public final class Membership implements AutoCloseable {
   private final class Ear implements Bus.Owner {
     @Override
     public void heard(NodeName from, byte[] message) {
-      try {
-        Letter letter = Json.MAPPER.readValue(message, Letter.class);
-        if (letter.from().name().equals(from)) {
-          act(cluster -> hear(cluster, letter));
-        }
-      } catch (IOException | IllegalArgumentException e) {
-        log.warn("{} said something about the cluster that makes no sense: {}", from, e.toString());
-      }
+      Post.read(from, message).ifPresent(letter -> act(cluster -> hear(cluster, letter)));
     }
 
     private void hear(ClusterNode cluster, Letter letter) {

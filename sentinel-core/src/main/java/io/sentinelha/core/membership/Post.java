@@ -1,0 +1,74 @@
+package io.sentinelha.core.membership;
+
+import io.sentinelha.core.bus.Bus;
+import io.sentinelha.quorum.roster.Letter;
+import io.sentinelha.quorum.roster.NodeName;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Letters between members as messages of the bus, and which nodes the bus is to keep calling. */
+final class Post {
+
+  /** Members are written to every second, and nodes that are looked for nearly as often. */
+  static final long IDLE_MILLIS = 60_000;
+
+  private static final Logger log = LoggerFactory.getLogger("sentinel");
+
+  private final BiConsumer<NodeName, byte[]> send;
+  private final Consumer<NodeName> hangUp;
+  private final Map<NodeName, Long> lastWritten = new HashMap<>();
+
+  Post(BiConsumer<NodeName, byte[]> send, Consumer<NodeName> hangUp) {
+    this.send = send;
+    this.hangUp = hangUp;
+  }
+
+  void send(NodeName to, Letter letter, long now) {
+    byte[] message = write(letter);
+    if (message.length > Bus.LONGEST_MESSAGE) {
+      log.error(
+          "{} cannot be told of the cluster's masters: they take {} bytes, and {} are the most",
+          to,
+          message.length,
+          Bus.LONGEST_MESSAGE);
+    } else if (!to.equals(letter.from().name())) {
+      lastWritten.put(to, now);
+      send.accept(to, message);
+    }
+  }
+
+  /** Stops calling nodes that nobody writes to any more, such as a member that was removed. */
+  void dropIdle(long now) {
+    for (NodeName node : Map.copyOf(lastWritten).keySet()) {
+      if (now - lastWritten.getOrDefault(node, now) >= IDLE_MILLIS) {
+        lastWritten.remove(node);
+        hangUp.accept(node);
+      }
+    }
+  }
+
+  private static byte[] write(Letter letter) {
+    try {
+      return Json.MAPPER.writeValueAsBytes(letter);
+    } catch (IOException e) {
+      throw new IllegalStateException("values are always JSON", e);
+    }
+  }
+
+  /** Empty unless the message is a letter of the node that sent it. Any thread may call it. */
+  static Optional<Letter> read(NodeName from, byte[] message) {
+    try {
+      return Optional.of(Json.MAPPER.readValue(message, Letter.class))
+          .filter(letter -> letter.from().name().equals(from));
+    } catch (IOException | IllegalArgumentException e) {
+      log.warn("{} said something about the cluster that makes no sense: {}", from, e.toString());
+      return Optional.empty();
+    }
+  }
+}
