@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,6 +17,15 @@ import java.util.concurrent.TimeUnit;
  * this JVM's orderly end.
  */
 public final class ServerProcess implements Node {
+
+  private static final int END_SECONDS = 60;
+
+  /** One hook ends them all: a hook for each would start thousands of threads at the end. */
+  private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
+
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> RUNNING.forEach(ServerProcess::end)));
+  }
 
   public final int port;
   private final List<String> command;
@@ -29,7 +40,6 @@ public final class ServerProcess implements Node {
     this.name = name;
     this.port = port;
     this.process = launch();
-    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
   }
 
   /**
@@ -48,11 +58,15 @@ public final class ServerProcess implements Node {
     ProcessBuilder builder = new ProcessBuilder(command);
     // What the environment says about a cluster is not meant for this group.
     builder.environment().keySet().removeIf(Variables::isPersonal);
-    return builder
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
-        .start();
+    Process started =
+        builder
+            .directory(folder.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(out))
+            .start();
+    RUNNING.add(started);
+    var unused = started.onExit().thenAccept(RUNNING::remove);
+    return started;
   }
 
   public long pid() {
@@ -120,7 +134,7 @@ public final class ServerProcess implements Node {
   /** Starts the same command again after it ended. */
   @Override
   public void restart() throws IOException, InterruptedException {
-    process.waitFor();
+    var unused = waitForEnd(END_SECONDS);
     process = launch();
   }
 
@@ -157,6 +171,10 @@ public final class ServerProcess implements Node {
   /** Ends it whatever it does, and returns when it has: it may write into its folder until then. */
   @Override
   public void close() {
+    end(process);
+  }
+
+  private static void end(Process process) {
     List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
     all.add(process.toHandle());
     all.forEach(ProcessHandle::destroyForcibly);
