@@ -50,8 +50,9 @@ public record ServerSettings(
    *
    * @param rules by name; empty if no line defines a user
    * @param file as given, relative to {@link Daemon#directory}; empty if users stand in no file
+   * @param allChannels whether a new user has all channels until a rule says otherwise
    */
-  public record Users(Map<String, List<String>> rules, Optional<String> file) {
+  public record Users(Map<String, List<String>> rules, Optional<String> file, boolean allChannels) {
 
     public Users {
       rules = Collections.unmodifiableMap(new LinkedHashMap<>(rules));

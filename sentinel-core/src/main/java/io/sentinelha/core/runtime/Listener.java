@@ -128,6 +128,7 @@ final class Listener implements AutoCloseable {
   }
 
   private void admit() {
+    set("acl-pubsub-default", settings.users().allChannels() ? "allchannels" : "resetchannels");
     settings.requirePass().ifPresent(password -> set("requirepass", password));
     settings
         .users()

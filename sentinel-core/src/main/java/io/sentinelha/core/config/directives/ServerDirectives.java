@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /** The server directives that do something, and those that are refused. */
 final class ServerDirectives {
 
+  private static final Map<String, Boolean> CHANNELS =
+      Arguments.choices(List.of(false, true), all -> all ? "allchannels" : "resetchannels");
   private static final int ANY = Integer.MAX_VALUE;
   private static final int MOST_BIND_ADDRESSES = 16;
   private static final long MOST_CLIENTS = 4_294_967_295L;
@@ -93,6 +95,12 @@ final class ServerDirectives {
               2,
               2,
               ServerDirectives::renameCommand),
+          one(
+                  "acl-pubsub-default",
+                  "<resetchannels|allchannels>",
+                  "resetchannels",
+                  "the channels that a new user begins with")
+              .to((draft, args) -> draft.allChannels = args.choice(0, CHANNELS)),
           one("acllog-max-len", "<n>", "128", "refusals that ACL LOG remembers")
               .to((draft, args) -> draft.aclLogLength = args.integer(0, "", 0, Long.MAX_VALUE)),
           one(

@@ -35,6 +35,7 @@ public final class ServerDraft {
   final Map<ClientClass, OutputLimit> outputLimits = standardLimits();
   final Map<String, String> renamedCommands = new HashMap<>();
   long aclLogLength = 128;
+  boolean allChannels;
 
   LogLevel logLevel = LogLevel.NOTICE;
   String logFile = "";
@@ -97,7 +98,7 @@ public final class ServerDraft {
             directory, daemonize, pidFile, supervised, shutdownTimeout, onSigint, onSigterm),
         new ServerSettings.Metrics(metricsPort, metricsBind, metricsTokenFile, metricsTls),
         requirePass,
-        new ServerSettings.Users(users, aclFile),
+        new ServerSettings.Users(users, aclFile, allChannels),
         new ServerSettings.Tls(tlsPort, tlsLinks, tls),
         cluster.settings(directory),
         podLabels);
