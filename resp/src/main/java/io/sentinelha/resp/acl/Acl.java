@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class Acl implements Access {
 
   /** Sees to it that changes of users outlive the process. */
-  @FunctionalInterface
   public interface Keeper {
 
     /**
@@ -40,6 +39,9 @@ public final class Acl implements Access {
      *     made the change
      */
     void keep(Consumer<Optional<String>> then);
+
+    /** The most bytes of a name or a rule that can be kept. */
+    int longestWord();
   }
 
   private static final String DEFAULT = "default";

@@ -114,6 +114,15 @@ public final class AclCommands {
     for (int i = 3; i < args.count(); i++) {
       rules.add(latin(args, i));
     }
+    Acl.Keeper keeper = acl.keeper();
+    for (int i = 2; keeper != null && i < args.count(); i++) {
+      if (args.length(i) > keeper.longestWord()) {
+        throw CommandError.of(
+            "ERR A name or a rule may have "
+                + keeper.longestWord()
+                + " bytes at most: it is saved");
+      }
+    }
     try {
       acl.set(args.text(2), rules);
     } catch (IllegalArgumentException e) {

@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.link.LettuceLinks;
@@ -25,6 +26,7 @@ import io.sentinelha.core.status.Controls;
 import io.sentinelha.core.status.Finding;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.resp.acl.Acl;
 import io.sentinelha.resp.net.EventLoops;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -129,7 +131,7 @@ public final class Supervisor implements AutoCloseable {
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new Listener(config, commands(), group, observer);
     if (settings.users().file().isEmpty()) { // Else ACL SAVE keeps them, and nothing else.
-      listener.server().acl().keptBy(this::keep);
+      listener.server().acl().keptBy(new UserKeeper());
     }
     this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
     this.links =
@@ -281,16 +283,25 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /** Saves users with everything else. */
-  private void keep(Consumer<Optional<String>> then) {
-    store.setUsers(listener.server().acl().definitions());
-    new EngineOrders()
-        .place(
-            Event.FlushConfig::new,
-            reply ->
-                then.accept(
-                    reply instanceof Reply.Refused refused
-                        ? Optional.of(refused.text())
-                        : Optional.empty()));
+  private final class UserKeeper implements Acl.Keeper {
+
+    @Override
+    public void keep(Consumer<Optional<String>> then) {
+      store.setUsers(listener.server().acl().definitions());
+      new EngineOrders()
+          .place(
+              Event.FlushConfig::new,
+              reply ->
+                  then.accept(
+                      reply instanceof Reply.Refused refused
+                          ? Optional.of(refused.text())
+                          : Optional.empty()));
+    }
+
+    @Override
+    public int longestWord() {
+      return TextRule.LONGEST_VALUE;
+    }
   }
 
   /** A new id for a supervisor that has none. */

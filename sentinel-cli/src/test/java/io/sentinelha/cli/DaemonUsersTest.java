@@ -1,0 +1,48 @@
+package io.sentinelha.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The users of a supervisor, as its file has them and as they get into it. */
+final class DaemonUsersTest {
+
+  private final String port = "" + FreePorts.next();
+
+  @TempDir private Path folder;
+
+  @Test
+  void theyBeginWithAllChannelsIfTheFileSaysSo() throws Exception {
+    try (DaemonProcess daemon = start("user app on nopass +@all\nacl-pubsub-default allchannels")) {
+      assertThat(ask("acl dryrun app subscribe +switch-master"))
+          .as(daemon.output())
+          .isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void aRuleThatNoFileCanHoldIsRefusedAndSavingGoesOn() throws Exception {
+    try (DaemonProcess daemon = start("")) {
+      assertThat(ask("acl setuser app &" + "x".repeat(65_536))).contains("65536 bytes at most");
+
+      assertThat(ask("acl setuser app &" + "x".repeat(65_535))).as(daemon.output()).isEqualTo("OK");
+    }
+  }
+
+  private DaemonProcess start(String lines) throws Exception {
+    String text = "bind 127.0.0.1\nport " + port + "\n" + lines + "\n";
+    Path config = Files.writeString(folder.resolve("s.conf"), text);
+    DaemonProcess daemon = DaemonProcess.ours(folder, config.toString());
+    await().atMost(Duration.ofSeconds(60)).until(() -> ask("ping").equals("PONG"));
+    return daemon;
+  }
+
+  private String ask(String line) throws Exception {
+    return DaemonProcess.cli(("-p " + port + " " + line).split(" "));
+  }
+}
