@@ -58,7 +58,7 @@ final class SelfCheck {
                     Finding.warning(
                             "refused",
                             "is refused by " + node + ": " + refusals.get(node),
-                            "correct auth-user, auth-pass or sentinel-pass, or give the user that right")
+                            remedy(refusals.getOrDefault(node, "")))
                         .about(node)));
     config
         .warnings()
@@ -110,5 +110,11 @@ final class SelfCheck {
     } catch (IOException e) {
       return false; // Only Linux tells.
     }
+  }
+
+  private static String remedy(String refusal) {
+    return refusal.contains("DENIED")
+        ? "it is in protected mode: give it a password, or set protected-mode no"
+        : "correct auth-user, auth-pass or sentinel-pass, or give the user that right";
   }
 }
