@@ -86,6 +86,21 @@ final class NightShiftTest {
   }
 
   @Test
+  void aLosslessGroupThatMayKeepADeadMasterIsToldSo() throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
+        RespClient replica = group.connect(group.servers().get(1))) {
+      port = group.supervisors().get(0).port;
+      replica.call("CONFIG", "SET", "replica-priority", "0");
+
+      expect("set --all mymaster write-safety lossless", 0, "" + port);
+
+      await()
+          .atMost(PATIENCE)
+          .until(() -> run("doctor").toString().contains("priority 0 confirms"));
+    }
+  }
+
+  @Test
   void aRefusedPromotionIsAnOutageAlsoAmongOtherMasters() throws Exception {
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
         RespClient supervisor = group.connect(group.supervisors().get(0))) {

@@ -60,6 +60,13 @@ final class WeakSpots {
               "every replica has priority 0, so none is ever promoted",
               "CONFIG SET replica-priority 100 on one of them"));
     }
+    if (primary.settings().isLossless() && eligible.size() < primary.replicas().size()) {
+      found.add(
+          Finding.advice(
+              "priority-0-confirms",
+              "a replica of priority 0 confirms writes: if it alone has the last, nobody is promoted",
+              "CONFIG SET replica-priority 1000 on it: with lossless the data decide first"));
+    }
     boolean priorityDecides = !primary.settings().offsetFirst() && !primary.settings().isLossless();
     if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
       found.add(
