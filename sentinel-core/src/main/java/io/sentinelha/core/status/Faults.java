@@ -13,6 +13,7 @@ import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What is wrong with one primary's group at this moment. */
 final class Faults {
@@ -22,6 +23,9 @@ final class Faults {
 
   /** A failover that works takes a fraction of this. */
   private static final long OVERDUE_MILLIS = 5_000;
+
+  private static final Set<Account.What> ENDS_OF_OWN_ATTEMPT =
+      Set.of(Account.What.ABORTED, Account.What.LOST, Account.What.VOTED);
 
   private final PrimaryView primary;
   private final QuorumCheck quorum;
@@ -162,13 +166,15 @@ final class Faults {
             "check the network and auth-pass of those that cannot"));
   }
 
+  /** Once another supervisor has tried, only that one knows why it failed. */
   private Optional<Finding> failedAttempt() {
     return primary.outage().stream()
+        .filter(moment -> ENDS_OF_OWN_ATTEMPT.contains(moment.what()))
+        .reduce((earlier, later) -> later)
         .filter(
             moment ->
                 moment.what() == Account.What.ABORTED
                     && now - primary.node().downSince() >= AGREEMENT_MILLIS)
-        .reduce((earlier, later) -> later)
         .map(moment -> Finding.critical("aborted", moment.details(), "see 'sentinel explain'"));
   }
 
