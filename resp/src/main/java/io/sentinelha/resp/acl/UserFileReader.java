@@ -7,10 +7,9 @@ import io.sentinelha.resp.lines.Lines;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Reads the lines of an aclfile, once.
@@ -23,15 +22,26 @@ final class UserFileReader {
 
   private static final String KEYWORD = "user ";
   private static final int MOST_SHAPES = 1_000;
+  private static final HexFormat HEX = HexFormat.of();
 
   /** What the users of lines of one shape have in common. */
   private record Shape(UserRules rules, boolean mayEverything) {}
 
-  private record Unbuilt(Shape shape, String words) implements Users.Entry {
+  private static final class Unbuilt implements Users.Entry {
+    private final Shape shape;
+    private final byte[] words;
+
+    Unbuilt(Shape shape, CharSequence text) {
+      this.shape = shape;
+      this.words = new byte[text.length()];
+      for (int i = 0; i < words.length; i++) {
+        words[i] = (byte) text.charAt(i);
+      }
+    }
 
     @Override
     public AclUser build(String name) {
-      return shape.rules.user(name, split(words));
+      return shape.rules.user(name, split(new String(words, ISO_8859_1)));
     }
 
     @Override
@@ -41,7 +51,7 @@ final class UserFileReader {
   }
 
   private final UserRules rules;
-  private final Map<String, Shape> shapes = new HashMap<>();
+  private final TreeMap<CharSequence, Shape> shapes = new TreeMap<>(CharSequence::compare);
   private final Users users = new Users();
   private final MessageDigest digest = UserRules.sha256();
 
@@ -99,9 +109,9 @@ final class UserFileReader {
 
   private Users.Entry entry(String name, String line, int rulesAt) {
     boolean hasShape = outline(line, rulesAt);
-    Shape shape = hasShape ? shapes.get(outline.toString()) : null;
+    Shape shape = hasShape ? shapes.get(outline) : null;
     if (shape != null) {
-      return new Unbuilt(shape, kept.toString());
+      return new Unbuilt(shape, kept);
     }
     AclUser user = rules.user(name, split(line.substring(rulesAt)));
     if (hasShape && shapes.size() < MOST_SHAPES) {
@@ -123,7 +133,10 @@ final class UserFileReader {
       }
       if (first == '>') {
         byte[] password = line.substring(from + 1, to).getBytes(ISO_8859_1);
-        kept.append('#').append(HexFormat.of().formatHex(digest.digest(password)));
+        kept.append('#');
+        for (byte part : digest.digest(password)) {
+          kept.append(HEX.toHighHexDigit(part)).append(HEX.toLowHexDigit(part));
+        }
       } else {
         kept.append(line, from, to);
       }
