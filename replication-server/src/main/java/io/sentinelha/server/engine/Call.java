@@ -91,7 +91,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
   /** The item under the key that an argument names, for reading; null if there is none. */
   public @Nullable Object read(int key) {
     Object item = inspect(key);
-    if (item != null) {
+    if (item != null && !engine.eviction().policy().ignoresReads()) {
       engine.used(db, item);
     }
     return item;

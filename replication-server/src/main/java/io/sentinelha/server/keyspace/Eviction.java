@@ -15,7 +15,6 @@ import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.keyspace.DataSession.Queued;
 import io.sentinelha.server.observe.LatencyMonitor;
 import io.sentinelha.server.store.Items;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -94,9 +93,8 @@ public final class Eviction {
             TextSetting.oneOf(
                 "maxmemory-policy",
                 policy.word(),
-                Arrays.stream(EvictionPolicy.values())
-                    .map(EvictionPolicy::word)
-                    .toArray(String[]::new)));
+                EvictionPolicy.words(false),
+                EvictionPolicy.words(true)));
     samples = registry.setting(LongSetting.of("maxmemory-samples", 5, 1, Integer.MAX_VALUE));
     tenacity = registry.setting(LongSetting.of("maxmemory-eviction-tenacity", 10, 0, 100));
     LongSetting factor =

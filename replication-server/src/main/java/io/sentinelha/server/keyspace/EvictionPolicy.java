@@ -1,6 +1,8 @@
 package io.sentinelha.server.keyspace;
 
 import io.sentinelha.server.store.Items;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /** Which keys go when memory is short: maxmemory-policy. */
@@ -12,7 +14,9 @@ public enum EvictionPolicy {
   ALLKEYS_LRU,
   ALLKEYS_LFU,
   ALLKEYS_RANDOM,
-  NOEVICTION;
+  NOEVICTION,
+  VOLATILE_LRM,
+  ALLKEYS_LRM;
 
   /** As in the configuration. */
   public String word() {
@@ -25,9 +29,22 @@ public enum EvictionPolicy {
 
   boolean onlyExpiring() {
     return this == VOLATILE_LRU
+        || this == VOLATILE_LRM
         || this == VOLATILE_LFU
         || this == VOLATILE_RANDOM
         || this == VOLATILE_TTL;
+  }
+
+  /** Least recently modified, since Redis 8.6: reading a key does not keep it. */
+  public boolean ignoresReads() {
+    return this == VOLATILE_LRM || this == ALLKEYS_LRM;
+  }
+
+  static List<String> words(boolean ignoreReads) {
+    return Arrays.stream(values())
+        .filter(policy -> policy.ignoresReads() == ignoreReads)
+        .map(EvictionPolicy::word)
+        .toList();
   }
 
   boolean isRandom() {

@@ -70,6 +70,6 @@ final class Dumps {
   /** As Redis: only if keys are evicted by it. */
   private boolean writesAccess() {
     Setting policy = engine.settings().find("maxmemory-policy");
-    return policy != null && (policy.get().endsWith("lru") || policy.get().endsWith("lfu"));
+    return policy != null && policy.get().matches(".*(lru|lrm|lfu)");
   }
 }

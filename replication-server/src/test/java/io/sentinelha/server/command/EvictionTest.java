@@ -126,4 +126,17 @@ final class EvictionTest {
     client.line("PING");
     assertThat(test.engine.stats().evicted).isZero();
   }
+
+  @Test
+  void leastRecentlyModifiedIsNotKeptByReading() {
+    client.line("CONFIG SET maxmemory-policy allkeys-lrm");
+    test.pass(100_000);
+    for (int i = 0; i < KEYS; i++) {
+      client.line("GET old" + i);
+    }
+
+    shrink("allkeys-lrm");
+
+    assertThat(KEYS - left("old")).isGreaterThan(5 * (KEYS - left("new")));
+  }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.resp.config;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Any text, one of some words, or several words; perhaps checked and brought into a normal form.
@@ -42,12 +43,16 @@ public final class TextSetting extends Setting {
 
   /** One of some words, in any case. */
   public static TextSetting oneOf(String name, String value, String... words) {
-    List<String> all = List.of(words);
+    return oneOf(name, value, List.of(words), List.of());
+  }
+
+  /** The same, with words of newer servers, which a refusal does not list: it is Redis 7.0's. */
+  public static TextSetting oneOf(String name, String value, List<String> all, List<String> newer) {
     return new TextSetting(
         name,
         value,
         text ->
-            all.stream()
+            Stream.concat(all.stream(), newer.stream())
                 .filter(text::equalsIgnoreCase)
                 .findFirst()
                 .orElseThrow(
