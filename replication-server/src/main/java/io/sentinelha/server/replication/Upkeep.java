@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.Replication.Parts;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +53,7 @@ final class Upkeep {
         || !parts.stream().exists()
         || !parts.replicas().all().isEmpty()
         || settings.syncReplicas.value() > 0
-        || idle <= seconds * SECOND_MILLIS) {
+        || idle <= TimeUnit.SECONDS.toMillis(seconds)) {
       return;
     }
     // What is written from here on is not counted, so the same id would promise too much.

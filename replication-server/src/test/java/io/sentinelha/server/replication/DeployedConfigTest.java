@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Servers that are started as charts and roles start them. */
 final class DeployedConfigTest {
@@ -129,6 +131,33 @@ final class DeployedConfigTest {
         RawClient client = new RawClient(server.port())) {
       client.call("CONFIG", "REWRITE");
       assertThat(main).content().startsWith("save 900 1\nsave 300 10\n");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "maxmemory, 18446744073709551615",
+    "maxmemory-clients, 18446744073709551615",
+    "client-query-buffer-limit, 18446744073709551615",
+    "proto-max-bulk-len, 18446744073709551615",
+    "acllog-max-len, 9223372036854775807",
+    "repl-backlog-ttl, 9223372036854775807",
+    "rdb-key-save-delay, -1",
+    "gopher-enabled, no"
+  })
+  void whatRedisTakesAtTheEndOfARangeIsTaken(String name, String value) throws Exception {
+    try (Node server = Node.ours(folder, "--" + name, value)) {
+      assertThat(server.line("SET a 1")).isEqualTo("+OK\r\n");
+      assertThat(server.line("SAVE")).isEqualTo("+OK\r\n");
+    }
+  }
+
+  @Test
+  void aRenamedCommandCanBeRenamedAgain() throws Exception {
+    try (Node server =
+        Node.ours(folder, "--rename-command", "ECHO", "a", "--rename-command", "A", "b")) {
+      assertThat(server.line("b x")).isEqualTo("$1\r\nx\r\n");
+      assertThat(server.line("a x")).startsWith("-ERR unknown command");
     }
   }
 }

@@ -24,7 +24,7 @@ public final class AclSettings {
   private final TextSetting file = TextSetting.of("aclfile", "");
   private final TextSetting channels =
       TextSetting.oneOf("acl-pubsub-default", "resetchannels", "allchannels", "resetchannels");
-  private final LongSetting logLength = LongSetting.of("acllog-max-len", 128, 0, Integer.MAX_VALUE);
+  private final LongSetting logLength = LongSetting.of("acllog-max-len", 128, 0, Long.MAX_VALUE);
   private final UserLines users = new UserLines(this::hasFile);
   private String appliedPassword = "";
 

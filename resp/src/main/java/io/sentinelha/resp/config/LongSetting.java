@@ -79,6 +79,10 @@ public final class LongSetting extends Setting {
           default -> throw new NumberFormatException("unknown unit");
         };
     try {
+      if (unit == 1 && !lower.startsWith("-")) { // Redis has one bit more; both mean no limit.
+        long unsigned = Long.parseUnsignedLong(lower.substring(0, digits));
+        return unsigned < 0 ? Long.MAX_VALUE : unsigned;
+      }
       return Math.multiplyExact(Long.parseLong(lower.substring(0, digits)), unit);
     } catch (ArithmeticException e) {
       throw new NumberFormatException(e.getMessage());

@@ -126,6 +126,7 @@ public final class DataDirectives {
           Map.entry(
               "network",
               """
+              gopher-enabled
               max-new-connections-per-cycle max-new-tls-connections-per-cycle mptcp rdma-bind
               rdma-completion-vector rdma-port rdma-rx-size socket-mark-id unixsocketgroup
               """),

@@ -82,7 +82,13 @@ public final class CommandTable {
    * @throws IllegalArgumentException with a sentence for the user
    */
   public void rename(String oldName, String newName) {
-    Command command = byName.get(oldName.toLowerCase(Locale.ROOT));
+    String old = oldName.toLowerCase(Locale.ROOT);
+    Command command =
+        renamed.entrySet().stream()
+            .filter(entry -> !old.isEmpty() && entry.getValue().equals(old))
+            .map(Map.Entry::getKey)
+            .findAny()
+            .orElse(byName.get(old));
     if (command == null) {
       throw new IllegalArgumentException("No such command in rename-command");
     }

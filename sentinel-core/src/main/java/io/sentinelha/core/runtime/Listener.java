@@ -100,7 +100,7 @@ final class Listener implements AutoCloseable {
     set("timeout", Long.toString(clients.idleTimeout().toSeconds()));
     set("tcp-keepalive", Long.toString(clients.keepalive().toSeconds()));
     set("protected-mode", clients.protectedMode() ? "yes" : "no");
-    set("acllog-max-len", Long.toString(Math.min(clients.aclLogLength(), Integer.MAX_VALUE)));
+    set("acllog-max-len", Long.toString(clients.aclLogLength()));
     List<String> limits = new ArrayList<>();
     clients
         .outputLimits()

@@ -21,13 +21,14 @@ public enum KeyDelay {
 
   public static void register(Registry registry) {
     for (KeyDelay each : values()) {
-      registry.setting(LongSetting.of(each.directive, 0, 0, Integer.MAX_VALUE).hidden());
+      registry.setting(
+          LongSetting.of(each.directive, 0, Integer.MIN_VALUE, Integer.MAX_VALUE).hidden());
     }
   }
 
-  /** Microseconds for each key. */
+  /** Microseconds for each key. Below 0 they mean a fraction of one, which is not waited for. */
   public long micros(Settings settings) {
-    return settings.find(directive) instanceof LongSetting delay ? delay.value() : 0;
+    return settings.find(directive) instanceof LongSetting delay ? Math.max(0, delay.value()) : 0;
   }
 
   public static void pass(long micros, BooleanSupplier isCancelled) {

@@ -18,7 +18,7 @@ public final class ReplicationSettings {
       LongSetting.memory("repl-backlog-size", 1 << 20, 1, Long.MAX_VALUE);
 
   /** Seconds; 0 = for ever. */
-  public final LongSetting backlogTtl = LongSetting.of("repl-backlog-ttl", 3600, 0, MOST);
+  public final LongSetting backlogTtl = LongSetting.of("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE);
 
   public final LongSetting pingPeriod = LongSetting.of("repl-ping-replica-period", 10, 1, MOST);
   public final BoolSetting diskless = new BoolSetting("repl-diskless-sync", true);
