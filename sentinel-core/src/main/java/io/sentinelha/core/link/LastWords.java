@@ -21,6 +21,7 @@ final class LastWords extends ChannelInboundHandlerAdapter {
   private static final String ANSWERS = "+-:$*";
 
   private boolean speaksOurProtocol;
+  private boolean isInMidLine;
   private volatile boolean connected;
   private volatile Executor thread = Runnable::run;
   private volatile boolean spoke;
@@ -95,12 +96,17 @@ final class LastWords extends ChannelInboundHandlerAdapter {
       objection = text(bytes, first, end);
       return;
     }
+    boolean goesOn = isInMidLine;
+    isInMidLine = bytes.getByte(end - 1) != '\n';
     while (end > first && isLineEnd(bytes.getByte(end - 1))) {
       end--;
     }
     int start = end;
     while (start > first && !isLineEnd(bytes.getByte(start - 1))) {
       start--;
+    }
+    if (goesOn && start == first) {
+      return; // More of a long error.
     }
     boolean isError = start < end && bytes.getByte(start) == '-';
     objection = isError ? text(bytes, start + 1, end) : "";
