@@ -143,11 +143,14 @@ final class DeployedConfigTest {
     "acllog-max-len, 9223372036854775807",
     "repl-backlog-ttl, 9223372036854775807",
     "rdb-key-save-delay, -1",
+    "list-max-listpack-size, -2147483648",
     "gopher-enabled, no"
   })
   void whatRedisTakesAtTheEndOfARangeIsTaken(String name, String value) throws Exception {
     try (Node server = Node.ours(folder, "--" + name, value)) {
       assertThat(server.line("SET a 1")).isEqualTo("+OK\r\n");
+      assertThat(server.line("RPUSH l 1")).isEqualTo(":1\r\n");
+      assertThat(server.line("RPUSH l 2")).isEqualTo(":2\r\n");
       assertThat(server.line("SAVE")).isEqualTo("+OK\r\n");
     }
   }

@@ -73,7 +73,7 @@ public final class Forms implements Unpacker {
     if (listNode >= 0) {
       return elements <= Math.max(1, listNode) && bytes <= MOST_NODE_BYTES;
     }
-    return bytes <= LIST_NODE_BYTES[Math.min(-listNode, LIST_NODE_BYTES.length) - 1];
+    return bytes <= LIST_NODE_BYTES[-Math.max(listNode, -LIST_NODE_BYTES.length) - 1];
   }
 
   private static int clip(long limit) {
