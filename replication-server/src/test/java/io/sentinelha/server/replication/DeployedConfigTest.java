@@ -163,4 +163,14 @@ final class DeployedConfigTest {
       assertThat(server.line("a x")).startsWith("-ERR unknown command");
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"GETKEYS g2 a", "GETKEYS get a", "INFO flushall", "INFO get"})
+  void commandTellsOfTheNamesThatClientsUse(String question) throws Exception {
+    String[] renames = {"--rename-command", "GET", "g2", "--rename-command", "FLUSHALL", ""};
+    try (Node ours = Node.ours(folder.resolve("ours"), renames);
+        Node real = Node.real(folder.resolve("real"), renames)) {
+      assertThat(ours.line("COMMAND " + question)).isEqualTo(real.line("COMMAND " + question));
+    }
+  }
 }

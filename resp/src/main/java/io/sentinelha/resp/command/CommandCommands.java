@@ -35,7 +35,7 @@ public final class CommandCommands {
   }
 
   private static List<Command> all(Call call) {
-    return call.server().commands().all();
+    return call.server().commands().callable();
   }
 
   private static void infoOfAll(Call call) {
@@ -52,7 +52,7 @@ public final class CommandCommands {
     }
     call.reply().array(args.count() - 2L);
     for (int i = 2; i < args.count(); i++) {
-      Command command = call.server().commands().named(args.text(i));
+      Command command = call.server().commands().called(args.text(i));
       if (command == null) {
         call.reply().nil();
       } else {
@@ -65,7 +65,7 @@ public final class CommandCommands {
     Args args = call.args();
     List<Command> told = new ArrayList<>();
     for (int i = 2; i < args.count(); i++) {
-      Command command = call.server().commands().named(args.text(i));
+      Command command = call.server().commands().called(args.text(i));
       if (command != null) {
         told.add(command);
       }
@@ -146,9 +146,9 @@ public final class CommandCommands {
   }
 
   private static @Nullable Command find(Call call, Args inner) {
-    Command command = call.server().commands().named(inner.text(0));
+    Command command = call.server().commands().called(inner.text(0));
     if (command != null && command.isContainer() && inner.count() > 1) {
-      return call.server().commands().named(inner.text(0) + "|" + inner.text(1));
+      return call.server().commands().called(inner.text(0) + "|" + inner.text(1));
     }
     return command;
   }

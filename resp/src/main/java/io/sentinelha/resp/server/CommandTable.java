@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -83,12 +84,7 @@ public final class CommandTable {
    */
   public void rename(String oldName, String newName) {
     String old = oldName.toLowerCase(Locale.ROOT);
-    Command command =
-        renamed.entrySet().stream()
-            .filter(entry -> !old.isEmpty() && entry.getValue().equals(old))
-            .map(Map.Entry::getKey)
-            .findAny()
-            .orElse(byName.get(old));
+    Command command = renamedTo(old).orElse(byName.get(old));
     if (command == null) {
       throw new IllegalArgumentException("No such command in rename-command");
     }
@@ -118,6 +114,28 @@ public final class CommandTable {
     }
     Command parent = byName.get(lower.substring(0, bar));
     return parent == null ? null : parent.subcommand(lower.substring(bar + 1));
+  }
+
+  /** As {@link #named}, by what clients call it; null for one that they cannot call. */
+  public @Nullable Command called(String fullName) {
+    String[] parts = fullName.toLowerCase(Locale.ROOT).split("\\|", 2);
+    Command top = renamedTo(parts[0]).orElse(byName.get(parts[0]));
+    if (top == null || !calledName(top).equals(parts[0])) {
+      return null;
+    }
+    return parts.length == 1 ? top : top.subcommand(parts[1]);
+  }
+
+  /** Those of {@link #all} that clients can call. */
+  public List<Command> callable() {
+    return byName.values().stream().filter(each -> !calledName(each).isEmpty()).toList();
+  }
+
+  private Optional<Command> renamedTo(String name) {
+    return renamed.entrySet().stream()
+        .filter(entry -> !name.isEmpty() && entry.getValue().equals(name))
+        .map(Map.Entry::getKey)
+        .findAny();
   }
 
   /** Of commands and subcommands. */
