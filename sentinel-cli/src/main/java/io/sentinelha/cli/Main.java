@@ -54,7 +54,7 @@ import picocli.CommandLine.ParseResult;
       "3:no master of that name is watched",
       "4:no supervisor answers at that address",
       "5:a master is down, or would not be failed over (status, doctor, what-if)",
-      "6:something less urgent was found (status, doctor, switchover)",
+      "6:something less urgent was found (status, doctor, switchover, failover)",
       "7:the supervisor wants a password, or another one",
       "70:the daemon ended itself: it found itself in an impossible state (see its log)",
       "99:the daemon ended because SENTINEL SIMULATE-FAILURE ordered it"

@@ -86,6 +86,23 @@ final class NightShiftTest {
   }
 
   @Test
+  void aMasterThatIsReplacedByOrderButCannotBeToldIsNoSuccess() throws Exception {
+    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
+        RespClient master = group.connect(group.primary())) {
+      port = group.supervisors().get(0).port;
+      master.call("CONFIG", "SET", "requirepass", "changed");
+      master.call("CLIENT", "KILL", "TYPE", "normal");
+      expect("status", 5, "refuses the supervisors' login");
+
+      Cli.Outcome order = run("failover mymaster --yes");
+
+      assertThat(order.toString()).contains("cannot be told to follow", "has not confirmed");
+      assertThat(order.status()).isEqualTo(6);
+      expect("status", 6, "a former master would still take writes");
+    }
+  }
+
+  @Test
   void aLosslessGroupThatMayKeepADeadMasterIsToldSo() throws Exception {
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
         RespClient replica = group.connect(group.servers().get(1))) {

@@ -16,7 +16,9 @@ import picocli.CommandLine.Parameters;
       "Promotes a replica now, without asking the other supervisors.",
       "",
       "For a master that is down and is not replaced by itself. Writes that no replica has can be"
-          + " lost; for a healthy master use 'sentinel switchover'. On a terminal it asks first."
+          + " lost; for a healthy master use 'sentinel switchover'. On a terminal it asks first.",
+      "",
+      "Ends with status 6 if the old master runs but refuses the supervisors: it stays a master."
     },
     footer = "  sentinel failover mymaster --yes")
 public final class FailoverCommand extends ClientCommand {
@@ -42,6 +44,9 @@ public final class FailoverCommand extends ClientCommand {
           target.ask("FAILOVER", name);
           awaitEnd(handover);
         });
+    if (handover.runsOutOfReach()) {
+      handover.verify();
+    }
     return 0;
   }
 

@@ -4,6 +4,7 @@ import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.base.Session;
 import io.sentinelha.cli.base.Target;
+import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.resp.RespValue;
@@ -57,10 +58,21 @@ final class Handover {
                 replica.get("master-link-status")));
       }
       say("  what-if: " + forecast());
+      if (runsOutOfReach()) {
+        say("  " + before + " runs but refuses the supervisors: it cannot be told to follow");
+      }
     }
     if (!isAgreed && !agrees()) {
       throw new Refusal(Refusal.FAILED, "nothing was done");
     }
+  }
+
+  /** Whether the former master counted as down although it answered, as with another password. */
+  boolean runsOutOfReach() {
+    long silence = Long.parseLong(former.getOrDefault("last-ping-reply", "0"));
+    long unserved = Long.parseLong(former.getOrDefault("last-ok-ping-reply", "0"));
+    return former.getOrDefault("flags", "").contains("s_down")
+        && silence < Math.min(unserved, LinkView.LATELY_MILLIS);
   }
 
   private String forecast() {
@@ -114,8 +126,9 @@ final class Handover {
         throw new Refusal(
             Refusal.IN_DOUBT,
             before
-                + " has not confirmed that it follows the new master. If it hangs, it may acknowledge"
-                + " writes when it wakes that are lost: 'sentinel explain' tells once it is back");
+                + " has not confirmed that it follows the new master. If it hangs, is cut off or refuses the"
+                + " supervisors, it may acknowledge writes that are lost: stop it; 'sentinel explain'"
+                + " tells the loss once it is back");
       }
       LockSupport.parkNanos(LOOK.toNanos());
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "2:wrong usage of the command line",
       "3:no master of that name is watched",
       "4:no supervisor answers at that address, or it went meanwhile: ask another where the master is",
-      "6:the new master takes writes, but the old one does not answer: it may hang",
+      "6:the new master takes writes, but the old one does not answer: it may hang or be cut off",
       "7:the supervisor wants a password, or another one"
     },
     footer = {

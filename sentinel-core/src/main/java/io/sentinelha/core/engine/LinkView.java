@@ -19,6 +19,14 @@ public record LinkView(
     long lastValidReply,
     long lastReply) {
 
+  /** A node that refuses is asked again every second. */
+  public static final long LATELY_MILLIS = 3_000;
+
+  /** Whether the other end runs, but answers pings with an error such as NOAUTH. */
+  public boolean isRefusing(long now) {
+    return lastReply > lastValidReply && now - lastReply < LATELY_MILLIS;
+  }
+
   /** Whether the other end cannot be reached, as far as is known; not while a link is renewed. */
   public boolean isLost(long now) {
     return !connected && now >= lostAt;

@@ -121,6 +121,13 @@ final class Faults {
                   + " quorum "
                   + Math.min(quorum.usable(), Ballot.majority(voters))));
     }
+    if (primary.promotable() == 0 && primary.node().link().isRefusing(now)) {
+      return Optional.of(
+          Finding.critical(
+              "no-replica",
+              "it runs but refuses the supervisors, and no replica is fit",
+              "correct auth-pass or the cause that the log names"));
+    }
     if (primary.promotable() == 0) {
       return Optional.of(
           primary.replicas().isEmpty()
@@ -192,7 +199,15 @@ final class Faults {
   private void replica(NodeView replica) {
     Endpoint at = replica.address();
     boolean isCalm = !primary.node().isDown() && !primary.isFailingOver() && replica.infoAt() >= 0;
-    if (replica.isDown()) {
+    if (replica.isDown() && replica.link().isRefusing(now)) {
+      found.add(
+          Finding.warning(
+                  "replica-down",
+                  at + " runs but refuses the supervisors; a former master would still take writes",
+                  "correct auth-pass or the cause that the log names, or stop that server")
+              .about(at)
+              .from(replica.downSince()));
+    } else if (replica.isDown()) {
       found.add(
           Finding.warning(
                   "replica-down",

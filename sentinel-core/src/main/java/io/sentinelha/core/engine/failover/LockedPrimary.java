@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
@@ -14,9 +15,6 @@ import java.util.Optional;
  */
 final class LockedPrimary {
 
-  /** The login is tried every second. */
-  private static final long ALIVE_MILLIS = 3_000;
-
   private LockedPrimary() {}
 
   /** Until when it is kept if it says no more; empty when it is not. */
@@ -25,7 +23,7 @@ final class LockedPrimary {
     if (ctx.release.isFirst() || !node.link.isLockedOut() || node.link.isRefused()) {
       return Optional.empty();
     }
-    long until = node.link.view().lastReply() + ALIVE_MILLIS;
+    long until = node.link.view().lastReply() + LinkView.LATELY_MILLIS;
     return ctx.now < until && primary.replicas().stream().anyMatch(LockedPrimary::isLinked)
         ? Optional.of(new Restraint(until, Restraint.LOGIN_REFUSED))
         : Optional.empty();
