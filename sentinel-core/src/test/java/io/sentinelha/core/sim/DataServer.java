@@ -160,6 +160,7 @@ public final class DataServer extends Host {
     lacksData = with != Start.DATA && isPrimary();
     if (with != Start.DATA) {
       forgottenStreams.add(data.history().id());
+      forgottenStreams.add(data.history().previousId()); // A restart may have begun that one.
     }
     Dataset before = data;
     switch (with) {

@@ -82,7 +82,7 @@ final class SimulationTest {
    * followed a restarted primary.
    */
   @ParameterizedTest
-  @ValueSource(longs = {317_302, 431_632, 443_487, 468_617, 625_612, 1_027_867, 1_049_411})
+  @ValueSource(longs = {317_302, 431_632, 443_487, 468_617, 625_612, 656_806, 1_027_867, 1_049_411})
   void whoKnowsTooLittleLosesNoWriteOfALosslessGroup(long seed) {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
