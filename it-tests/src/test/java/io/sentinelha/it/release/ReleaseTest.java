@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ final class ReleaseTest {
 
   private static final String IMAGE = "sentinel-ha-test/release:" + ProcessHandle.current().pid();
   private static final String WORKED = "writes were acknowledged";
+  private static final Pattern NETTY_JAR = Pattern.compile("/io/netty/[^/]+/([^/]+)/");
 
   @TempDir private static Path folder;
   private static Path clone;
@@ -163,5 +165,13 @@ final class ReleaseTest {
 
     assertThat(Programs.run(project, "mvn", "-B", "-ntp", "test"))
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+
+    // A mix of versions passes most of the time, and now and then hangs in a handshake.
+    String report =
+        Files.readString(
+            project.resolve("target/surefire-reports/TEST-io.sentinelha.example.OrdersTest.xml"));
+    assertThat(NETTY_JAR.matcher(report).results().map(jar -> jar.group(1)).distinct())
+        .as("versions of Netty on the project's class path")
+        .hasSize(1);
   }
 }
