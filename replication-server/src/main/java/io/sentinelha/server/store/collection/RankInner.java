@@ -51,11 +51,11 @@ final class RankInner extends RankNode {
   }
 
   private int childFor(double score, byte[] item) {
-    int low = 1;
-    int high = size;
+    int low = firstNotBelow(scores, 1, size, score);
+    int high = firstAbove(scores, low, size, score);
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (compare(scores[middle], bounds[middle], score, item) <= 0) {
+      if (compareMembers(bounds[middle], item) <= 0) {
         low = middle + 1;
       } else {
         high = middle;
@@ -67,8 +67,7 @@ final class RankInner extends RankNode {
   @Override
   @Nullable RankNode add(double score, byte[] item, int newEpoch) {
     int at = childFor(score, item);
-    RankNode child = children[at].own(newEpoch);
-    children[at] = child;
+    RankNode child = ownChild(at, newEpoch);
     RankNode split = child.add(score, item, newEpoch);
     count++;
     if (split == null) {
@@ -89,6 +88,13 @@ final class RankInner extends RankNode {
       count = sum();
     }
     return right;
+  }
+
+  private RankNode ownChild(int at, int newEpoch) {
+    if (children[at].epoch != newEpoch) {
+      children[at] = children[at].own(newEpoch);
+    }
+    return children[at];
   }
 
   private int sum() {
@@ -117,8 +123,7 @@ final class RankInner extends RankNode {
   @Override
   void remove(double score, byte[] item, int newEpoch) {
     int at = childFor(score, item);
-    RankNode child = children[at].own(newEpoch);
-    children[at] = child;
+    RankNode child = ownChild(at, newEpoch);
     child.remove(score, item, newEpoch);
     count--;
     if (child.size < FEW) {
@@ -134,9 +139,7 @@ final class RankInner extends RankNode {
     }
     int left = at > 0 ? at - 1 : at;
     if (left + 1 < size && children[left].size + children[left + 1].size <= MOST / 4 * 3) {
-      RankNode both = children[left].own(newEpoch);
-      children[left] = both;
-      both.join(children[left + 1]);
+      ownChild(left, newEpoch).join(children[left + 1]);
       drop(left + 1);
     }
   }

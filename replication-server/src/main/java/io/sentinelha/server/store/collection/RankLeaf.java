@@ -3,20 +3,45 @@ package io.sentinelha.server.store.collection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link Ranking} with items, in order. */
+/**
+ * A node of a {@link Ranking} with items. Their scores stand in order; an item stays in its slot,
+ * because the collector makes it dear to move references.
+ */
 final class RankLeaf extends RankNode {
 
-  double[] scores;
-  byte[][] items;
+  private double[] scores;
+  private byte[][] items;
+
+  /** The slots of the items in their order, then the free ones. */
+  private byte[] slots;
 
   RankLeaf(int epoch) {
-    this(epoch, new double[8], new byte[8][]);
+    this(epoch, 8);
   }
 
-  private RankLeaf(int epoch, double[] scores, byte[][] items) {
+  private RankLeaf(int epoch, int room) {
+    this(epoch, new double[room], new byte[room][], numbered(new byte[0], room));
+  }
+
+  private RankLeaf(int epoch, double[] scores, byte[][] items, byte[] slots) {
     super(epoch);
     this.scores = scores;
     this.items = items;
+    this.slots = slots;
+  }
+
+  /** The slots that there are, and new ones behind them. */
+  private static byte[] numbered(byte[] slots, int room) {
+    byte[] all = Arrays.copyOf(slots, room);
+    for (int i = slots.length; i < room; i++) {
+      all[i] = (byte) i;
+    }
+    return all;
+  }
+
+  /** The item that so many others come before. */
+  byte[] item(int at) {
+    return items[slots[at]];
   }
 
   @Override
@@ -24,7 +49,7 @@ final class RankLeaf extends RankNode {
     if (newEpoch == epoch) {
       return this;
     }
-    RankLeaf copy = new RankLeaf(newEpoch, scores.clone(), items.clone());
+    RankLeaf copy = new RankLeaf(newEpoch, scores.clone(), items.clone(), slots.clone());
     copy.size = size;
     copy.count = count;
     return copy;
@@ -32,17 +57,27 @@ final class RankLeaf extends RankNode {
 
   /** Where an item is, or would be. */
   private int search(double score, byte[] item) {
-    int low = 0;
-    int high = size;
+    int low = firstNotBelow(scores, 0, size, score);
+    int high = firstAbove(scores, low, size, score);
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (compare(scores[middle], items[middle], score, item) < 0) {
+      if (compareMembers(item(middle), item) < 0) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
     return low;
+  }
+
+  /** Where an item is. Among equal scores its address tells, which spares a look at the others. */
+  private int place(double score, byte[] item) {
+    for (int at = firstNotBelow(scores, 0, size, score); at < size && scores[at] == score; at++) {
+      if (item(at) == item) {
+        return at;
+      }
+    }
+    throw new IllegalStateException("an item is in the table and not in the ranking");
   }
 
   @Override
@@ -63,45 +98,49 @@ final class RankLeaf extends RankNode {
   }
 
   private RankLeaf cut(int from, int newEpoch) {
-    RankLeaf right = new RankLeaf(newEpoch, new double[MOST], new byte[MOST][]);
-    right.size = size - from;
-    right.count = right.size;
-    System.arraycopy(scores, from, right.scores, 0, right.size);
-    System.arraycopy(items, from, right.items, 0, right.size);
-    Arrays.fill(items, from, size, null);
-    size = from;
-    count = from;
+    RankLeaf right = new RankLeaf(newEpoch, MOST);
+    right.append(this, from);
+    while (size > from) {
+      delete(size - 1);
+    }
     return right;
+  }
+
+  private void append(RankLeaf other, int from) {
+    for (int at = from; at < other.size; at++) {
+      insert(size, other.scores[at], other.item(at));
+    }
   }
 
   private void insert(int at, double score, byte[] item) {
     if (size == scores.length) {
-      grow(2 * size);
+      scores = Arrays.copyOf(scores, 2 * size);
+      items = Arrays.copyOf(items, 2 * size);
+      slots = numbered(slots, 2 * size);
     }
+    byte slot = slots[size];
     System.arraycopy(scores, at, scores, at + 1, size - at);
-    System.arraycopy(items, at, items, at + 1, size - at);
+    System.arraycopy(slots, at, slots, at + 1, size - at);
     scores[at] = score;
-    items[at] = item;
+    slots[at] = slot;
+    items[slot] = item;
     size++;
     count++;
   }
 
-  private void grow(int room) {
-    scores = Arrays.copyOf(scores, room);
-    items = Arrays.copyOf(items, room);
+  private void delete(int at) {
+    byte slot = slots[at];
+    size--;
+    count--;
+    System.arraycopy(scores, at + 1, scores, at, size - at);
+    System.arraycopy(slots, at + 1, slots, at, size - at);
+    slots[size] = slot;
+    Arrays.fill(items, slot, slot + 1, null);
   }
 
   @Override
   void remove(double score, byte[] item, int newEpoch) {
-    int at = search(score, item);
-    if (at == size || compare(scores[at], items[at], score, item) != 0) {
-      throw new IllegalStateException("an item is in the table and not in the ranking");
-    }
-    size--;
-    count--;
-    System.arraycopy(scores, at + 1, scores, at, size - at);
-    System.arraycopy(items, at + 1, items, at, size - at);
-    Arrays.fill(items, size, size + 1, null);
+    delete(place(score, item));
   }
 
   @Override
@@ -111,17 +150,8 @@ final class RankLeaf extends RankNode {
 
   @Override
   long below(double score, boolean orEqual) {
-    int low = 0;
-    int high = size;
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (isBelow(scores[middle], score, orEqual)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
+    int at = firstNotBelow(scores, 0, size, score);
+    return orEqual ? firstAbove(scores, at, size, score) : at;
   }
 
   @Override
@@ -130,7 +160,7 @@ final class RankLeaf extends RankNode {
     int high = size;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (isBelow(items[middle], text, from, length, orEqual)) {
+      if (isBelow(item(middle), text, from, length, orEqual)) {
         low = middle + 1;
       } else {
         high = middle;
@@ -141,18 +171,11 @@ final class RankLeaf extends RankNode {
 
   @Override
   byte[] lowest() {
-    return items[0];
+    return item(0);
   }
 
   @Override
   void join(RankNode right) {
-    RankLeaf other = (RankLeaf) right;
-    if (size + other.size > scores.length) {
-      grow(MOST);
-    }
-    System.arraycopy(other.scores, 0, scores, size, other.size);
-    System.arraycopy(other.items, 0, items, size, other.size);
-    size += other.size;
-    count = size;
+    append((RankLeaf) right, 0);
   }
 }

@@ -11,6 +11,9 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
 
   static final int FEW = MOST / 4;
 
+  /** Scores in a line of the processor's cache. */
+  private static final int STRIDE = 8;
+
   /** Whose node this is: it may be changed by the ranking that has this epoch. */
   final int epoch;
 
@@ -44,10 +47,31 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
   /** Takes the content of the right neighbour. */
   abstract void join(RankNode right);
 
-  static int compare(double score, byte[] item, double otherScore, byte[] other) {
-    if (score != otherScore) {
-      return score < otherScore ? -1 : 1;
+  /**
+   * The first place in a range of ordered scores that has none below this one. Counts instead of
+   * halving the range: the processor then fetches all of it from memory at once.
+   */
+  static int firstNotBelow(double[] scores, int from, int to, double score) {
+    int at = from;
+    for (int i = from + STRIDE - 1; i < to; i += STRIDE) {
+      at += scores[i] < score ? STRIDE : 0;
     }
+    while (at < to && scores[at] < score) {
+      at++;
+    }
+    return at;
+  }
+
+  /** Behind those from a place on that have this score. */
+  static int firstAbove(double[] scores, int from, int to, double score) {
+    int at = from;
+    while (at < to && scores[at] == score) {
+      at++;
+    }
+    return at;
+  }
+
+  static int compareMembers(byte[] item, byte[] other) {
     return Arrays.compareUnsigned(
         item, Layout.SCORE, item.length, other, Layout.SCORE, other.length);
   }

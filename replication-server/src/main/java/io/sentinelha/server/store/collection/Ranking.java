@@ -31,7 +31,7 @@ final class Ranking {
   /** Bytes of the nodes, about. */
   long memory() {
     // Leaves are two thirds full, inner nodes are few.
-    return 64 + root.count * 18L;
+    return 64 + root.count * 20L;
   }
 
   /** Adds an item that is not there. */
@@ -44,7 +44,7 @@ final class Ranking {
     }
   }
 
-  /** Removes an item, which must be there. */
+  /** Removes an item: the very array that was added. */
   void remove(byte[] item) {
     RankNode mine = root.own(epoch);
     root = mine;
@@ -92,7 +92,7 @@ final class Ranking {
         at = seek();
       }
       next += backwards ? -1 : 1;
-      return leaf.items[backwards ? at-- : at++];
+      return leaf.item(backwards ? at-- : at++);
     }
 
     private int seek() {
