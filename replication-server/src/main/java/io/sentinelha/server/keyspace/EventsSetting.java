@@ -1,9 +1,18 @@
 package io.sentinelha.server.keyspace;
 
 import io.sentinelha.resp.config.Setting;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** notify-keyspace-events. */
 public final class EventsSetting extends Setting {
+
+  private static final Logger log = LoggerFactory.getLogger(EventsSetting.class);
+
+  /** Of Redis 8.2 to 8.8: overwritten, type changed, arrays, and four for fields. */
+  private static final Pattern NEWER = Pattern.compile("[ocaSTIV]");
 
   private final Notifications notifications;
 
@@ -20,5 +29,20 @@ public final class EventsSetting extends Setting {
   @Override
   protected void parse(String text) {
     notifications.enable(text);
+  }
+
+  /** The file of a newer Redis starts; CONFIG SET refuses its classes, as 7.0 does. */
+  @Override
+  protected void setWords(List<String> words) {
+    String letters = String.join(" ", words);
+    String known = NEWER.matcher(letters).replaceAll("");
+    super.setWords(List.of(known));
+    if (!known.equals(letters)) {
+      log.warn(
+          "notify-keyspace-events {} is taken for '{}': the other classes came after Redis 7.0, and"
+              + " their events are not sent",
+          letters,
+          known);
+    }
   }
 }

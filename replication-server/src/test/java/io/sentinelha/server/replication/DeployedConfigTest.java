@@ -156,6 +156,15 @@ final class DeployedConfigTest {
   }
 
   @Test
+  void newerClassesOfEventsAreLeftOutOfAFileAndRefusedLater() throws Exception {
+    try (Node server = Node.ours(folder, "--notify-keyspace-events", "KxocaSTIV")) {
+      assertThat(server.line("CONFIG GET notify-keyspace-events")).endsWith("$2\r\nxK\r\n");
+      assertThat(server.line("CONFIG SET notify-keyspace-events Ko"))
+          .contains("Invalid event class");
+    }
+  }
+
+  @Test
   void aRenamedCommandCanBeRenamedAgain() throws Exception {
     try (Node server =
         Node.ours(folder, "--rename-command", "ECHO", "a", "--rename-command", "A", "b")) {
