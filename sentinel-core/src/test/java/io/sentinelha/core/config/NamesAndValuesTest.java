@@ -63,15 +63,14 @@ class NamesAndValuesTest {
                 """
                 sentinel monitor orders 127.1 1 2
                 sentinel known-replica orders replica/example 5
-                sentinel down-after-milliseconds orders 05000
+                sentinel down-after-milliseconds orders soon
                 sentinel parallel-syncs orders 1
                 """))
         .hasSize(3)
         .satisfies(all -> assertThat(all.get(1)).startsWith("sentinel.conf:2: known-replica for"))
         .last()
         .isEqualTo(
-            "sentinel.conf:3: down-after-milliseconds for 'orders' must be a whole number without"
-                + " leading zeros: got 05000");
+            "sentinel.conf:3: down-after-milliseconds for 'orders' must be a whole number: got soon");
   }
 
   @Test

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What redis-sentinel accepts we accept, and what it refuses we refuse, but for good reasons. */
 class RedisParityTest {
@@ -254,8 +255,7 @@ class RedisParityTest {
         Arguments.of("a number that means 0", "sentinel monitor m 127.0.0.1 abc 1"),
         Arguments.of("a number that overflows", "sentinel monitor m 127.0.0.1 1 99999999999"),
         Arguments.of("a number cut short", ORDERS + "sentinel down-after-milliseconds orders 5x"),
-        Arguments.of("a sign", ORDERS + "sentinel down-after-milliseconds orders +5"),
-        Arguments.of("an exponent", ORDERS + "sentinel down-after-milliseconds orders 1e3"),
+        Arguments.of("five or five thousand", ORDERS + "sentinel failover-timeout orders 5.000"),
         Arguments.of("no sync, by a slip", ORDERS + "sentinel parallel-syncs orders x"),
         Arguments.of("a count below 0", ORDERS + "sentinel parallel-syncs orders -1"),
         Arguments.of("poison", ORDERS + "sentinel config-epoch orders -1"),
@@ -283,6 +283,12 @@ class RedisParityTest {
   void weRefuseWhatWouldHurt(String reason, String content) throws Exception {
     assertThat(reason).isNotEmpty();
     checkBoth(content, false, true);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"+5", "1e3", "05000", "5000ms", "30s"})
+  void bothStartWithALooseNumber(String written) throws Exception {
+    checkBoth(ORDERS + "sentinel down-after-milliseconds orders " + written, true, true);
   }
 
   static Stream<Arguments> onlyWeAccept() {

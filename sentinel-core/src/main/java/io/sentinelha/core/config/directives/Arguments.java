@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,13 +40,26 @@ public final class Arguments {
 
   private final List<String> words;
 
+  /** Hears of numbers that are loosely written; without it they are refused. */
+  private final Optional<Consumer<BadValue>> slips;
+
   /**
    * Takes byte strings.
    *
    * @see Words
    */
   public Arguments(List<String> words) {
+    this(words, Optional.empty());
+  }
+
+  private Arguments(List<String> words, Optional<Consumer<BadValue>> slips) {
     this.words = words;
+    this.slips = slips;
+  }
+
+  /** The same, but a {@link LooseNumber} is taken, with a warning. */
+  public Arguments forgiving(Consumer<BadValue> warnings) {
+    return new Arguments(words, Optional.of(warnings));
   }
 
   /** Takes text. */
@@ -58,7 +72,7 @@ public final class Arguments {
   }
 
   public Arguments from(int index) {
-    return new Arguments(words.subList(index, words.size()));
+    return new Arguments(words.subList(index, words.size()), slips);
   }
 
   /** Checks the number of arguments. */
@@ -131,8 +145,12 @@ public final class Arguments {
   }
 
   long integer(int index, String label, long least, long most) throws BadValue {
-    String text = text(index);
-    BigInteger value = wholeNumber(text, must(label));
+    return integer(text(index), label, least, most, LooseNumber.COUNT);
+  }
+
+  private long integer(String text, String label, long least, long most, Map<String, Long> units)
+      throws BadValue {
+    BigInteger value = number(text, must(label), units);
     if (value.compareTo(BigInteger.valueOf(least)) < 0) {
       throw new BadValue(than(label) + (least == 1 ? "> 0" : ">= " + least), text);
     }
@@ -140,6 +158,17 @@ public final class Arguments {
       throw new BadValue(than(label) + "<= " + most, text);
     }
     return value.longValue();
+  }
+
+  private BigInteger number(String text, String must, Map<String, Long> units) throws BadValue {
+    try {
+      return wholeNumber(text, must);
+    } catch (BadValue refusal) {
+      Consumer<BadValue> warnings = slips.orElseThrow(() -> refusal);
+      LooseNumber loose = LooseNumber.read(text, units).orElseThrow(() -> refusal);
+      warnings.accept(BadValue.harmless(loose.rule(), text));
+      return loose.value();
+    }
   }
 
   /** Digits, after a minus perhaps, without superfluous zeros. */
@@ -160,6 +189,10 @@ public final class Arguments {
   /** A time or a count, in the range in which Redis reads one. */
   int natural(int index, int least) throws BadValue {
     return (int) integer(index, "", least, Integer.MAX_VALUE);
+  }
+
+  int millis(int index, int least) throws BadValue {
+    return (int) integer(text(index), "", least, Integer.MAX_VALUE, LooseNumber.MILLIS);
   }
 
   int port(int index, String label) throws BadValue {
@@ -230,7 +263,7 @@ public final class Arguments {
    */
   Epoch epoch(int index) throws BadValue {
     String text = text(index);
-    BigInteger value = wholeNumber(text, must(""));
+    BigInteger value = number(text, must(""), LooseNumber.COUNT);
     if (value.signum() < 0 || value.compareTo(BigInteger.valueOf(Epoch.MAX)) > 0) {
       throw new BadValue(
           "must be in 0.."

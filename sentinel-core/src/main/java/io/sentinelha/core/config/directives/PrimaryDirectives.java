@@ -47,13 +47,13 @@ public final class PrimaryDirectives {
               Directive.primary(
                   "down-after-milliseconds", "<ms>", "30000", "silence after which a node is down"),
               (draft, args) ->
-                  draft.settings = draft.settings.withDownAfterMillis(args.natural(0, 1)),
+                  draft.settings = draft.settings.withDownAfterMillis(args.millis(0, 1)),
               settings -> settings.downAfterMillis()),
           setting(
               Directive.primary(
                   "failover-timeout", "<ms>", "180000", "longest life of a stage of a failover"),
               (draft, args) ->
-                  draft.settings = draft.settings.withFailoverTimeoutMillis(args.natural(0, 1)),
+                  draft.settings = draft.settings.withFailoverTimeoutMillis(args.millis(0, 1)),
               settings -> settings.failoverTimeoutMillis()),
           setting(
               Directive.primary(
@@ -88,7 +88,7 @@ public final class PrimaryDirectives {
                       "how long a restarted master may take to answer; 0 for no such rule")
                   .alias("primary-reboot-down-after-period"),
               (draft, args) ->
-                  draft.settings = draft.settings.withRebootDownAfterMillis(args.natural(0, 0)),
+                  draft.settings = draft.settings.withRebootDownAfterMillis(args.millis(0, 0)),
               settings -> settings.rebootDownAfterMillis()),
           setting(
               Directive.primary(
@@ -98,7 +98,7 @@ public final class PrimaryDirectives {
                       "refused connections for this long mean down; 0 for no such rule")
                   .own(),
               (draft, args) ->
-                  draft.settings = draft.settings.withRefusedDownAfterMillis(args.natural(0, 0)),
+                  draft.settings = draft.settings.withRefusedDownAfterMillis(args.millis(0, 0)),
               settings -> settings.refusedDownAfterMillis()),
           setting(
               Directive.primary(
@@ -149,7 +149,7 @@ public final class PrimaryDirectives {
                       "how long after a failover none begins by itself; 0 for no such rule")
                   .own(),
               (draft, args) ->
-                  draft.settings = draft.settings.withFailoverCooldownMillis(args.natural(0, 0)),
+                  draft.settings = draft.settings.withFailoverCooldownMillis(args.millis(0, 0)),
               settings -> settings.failoverCooldownMillis()),
           new StateDirective<>(
               Directive.primary(

@@ -116,7 +116,7 @@ public final class Interpreter {
       if (directive.isEmpty()) {
         throw unknown(word, true);
       }
-      directive.get().apply(result.state, arguments(statement, 1));
+      directive.get().apply(result.state, values(statement, Optional.empty()));
       boolean once = !word.endsWith("epoch");
       said(statement, directive.get().info(), "sentinel " + directive.get().name(), once);
     } catch (BadValue e) {
@@ -144,6 +144,12 @@ public final class Interpreter {
     return new Arguments(statement.arguments()).from(from);
   }
 
+  /** What a sentinel line says behind its word and the name of its primary. */
+  private Arguments values(Statement statement, Optional<String> primary) {
+    return arguments(statement, primary.isPresent() ? 2 : 1)
+        .forgiving(slip -> result.report(statement, word(statement), primary, slip));
+  }
+
   private void define(Statement statement) {
     String name = "";
     try {
@@ -158,7 +164,8 @@ public final class Interpreter {
       }
       checkName(name);
       PrimaryDraft draft =
-          PrimaryDirectives.define(name, arguments.from(1), result.server.directory);
+          PrimaryDirectives.define(
+              name, values(statement, Optional.of(name)), result.server.directory);
       String key = key(monitor.info(), name);
       PrimaryDraft before = result.state.primaries.putIfAbsent(name, draft);
       if (before != null) {
@@ -242,13 +249,13 @@ public final class Interpreter {
       throws BadValue {
     PrimaryDraft draft = result.state.primaries.get(name);
     if (draft != null) {
-      directive.apply(draft, arguments(statement, 2));
+      directive.apply(draft, values(statement, Optional.of(name)));
       boolean once = directive.shape() == Shape.UNLESS_STANDARD;
       said(statement, directive.info(), key(directive.info(), name), once);
     } else if (statement.isExternal() && removed.contains(name)) {
       return;
     } else if (result.state.unusable.containsKey(name)) {
-      directive.apply(result.state.unusable.get(name), arguments(statement, 2));
+      directive.apply(result.state.unusable.get(name), values(statement, Optional.of(name)));
     } else {
       if (statement.isExternal()) {
         result.undefined.add(name);
