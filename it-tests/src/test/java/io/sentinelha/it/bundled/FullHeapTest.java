@@ -10,6 +10,7 @@ import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ final class FullHeapTest {
           ask(client, "GEOADD", "places", "1", "1", i + member);
         }
         ask(client, "SETBIT", "bits", "10000000", "1");
+        assertThat(ask(client, "SETRANGE", "long", "12000000", "x")).isEqualTo("12000001");
 
         for (String request :
             List.of(
@@ -76,6 +78,11 @@ final class FullHeapTest {
                 "ZRANGESTORE result places 0 -1",
                 "GEOSEARCHSTORE result places FROMLONLAT 1 1 BYRADIUS 1 km",
                 "SORT set ALPHA STORE result",
+                "SSCAN set 0 COUNT 10000",
+                "ZSCAN places 0 COUNT 10000",
+                "SRANDMEMBER set 7999",
+                "SPOP set 7999",
+                "LCS none long LEN",
                 "COPY set result")) {
           assertThat(ask(client, request.split(" "))).as(request).startsWith("OOM");
         }
@@ -84,6 +91,51 @@ final class FullHeapTest {
             .startsWith("OOM");
         assertThat(ask(client, "EXISTS", "result")).isEqualTo("0");
         assertThat(ask(client, "ZRANGESTORE", "result", "places", "0", "9")).isEqualTo("10");
+        assertThat(ask(client, "ZREMRANGEBYRANK", "places", "0", "-1")).isEqualTo("8000");
+      }
+    }
+  }
+
+  @Test
+  void fallingScoresBehindAFullLeafTakeNoMoreThanOthers(@TempDir Path folder) throws Exception {
+    assertThat(
+            afterScripts(
+                folder,
+                "for i = 1, 128 do redis.call('zadd', 'z', i, 's' .. i) end return 0",
+                "for i = 1, 300000 do redis.call('zadd', 'z', 1e9 - i, i) end"
+                    + " return redis.call('zcard', 'z')"))
+        .containsExactly("0", "300128");
+  }
+
+  @Test
+  void aStreamOfLargeEntriesIsRefusedInTime(@TempDir Path folder) throws Exception {
+    String value = "x".repeat(10_000);
+    int port = Ports.free(1).get(0);
+    try (ServerProcess server = start(folder, port, "no")) {
+      Await.ready(port);
+      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+        int entries = 0;
+        while (!ask(client, "XADD", "s", "*", "f", value).startsWith("OOM")) {
+          entries++;
+        }
+
+        assertThat(ask(client, "XLEN", "s")).isEqualTo("" + entries);
+        assertThat(entries).isGreaterThan(15_000);
+      }
+    }
+  }
+
+  /** What each script replies. */
+  private static List<String> afterScripts(Path folder, String... scripts) throws Exception {
+    int port = Ports.free(1).get(0);
+    try (ServerProcess server = start(folder, port, "no")) {
+      Await.ready(port);
+      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+        List<String> replies = new ArrayList<>();
+        for (String script : scripts) {
+          replies.add(ask(client, "EVAL", script, "0"));
+        }
+        return replies;
       }
     }
   }

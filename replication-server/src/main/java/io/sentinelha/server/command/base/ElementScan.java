@@ -16,6 +16,7 @@ public final class ElementScan {
   private final Call call;
   private final long cursor;
   private final List<byte[]> told = new ArrayList<>();
+  private final Growth growth;
   private ScanOptions options = NONE;
 
   /** Goes some steps on. */
@@ -27,6 +28,7 @@ public final class ElementScan {
 
   private ElementScan(Call call) {
     this.call = call;
+    this.growth = new Growth(call);
     this.cursor = ScanOptions.cursor(call.args(), 2);
   }
 
@@ -46,10 +48,11 @@ public final class ElementScan {
   }
 
   public void add(Text element) {
-    told.add(element.toArray());
+    add(element.toArray());
   }
 
   public void add(byte[] element) {
+    growth.keeps(element.length);
     told.add(element);
   }
 

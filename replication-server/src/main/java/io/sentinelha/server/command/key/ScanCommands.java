@@ -3,6 +3,7 @@ package io.sentinelha.server.command.key;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.command.base.ScanOptions;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
@@ -24,13 +25,16 @@ final class ScanCommands {
     Bytes pattern = call.args().value(1);
     Glob glob = pattern.equals(Bytes.utf8("*")) ? null : Glob.of(pattern);
     List<byte[]> found = new ArrayList<>();
+    Growth growth = new Growth(call);
     call.db()
         .keys()
         .forEach(
             item -> {
               boolean fits = glob == null || glob.matches(Bytes.of(Items.key(item)));
               if (fits && !call.engine().keys().isExpired(item)) {
-                found.add(Items.key(item));
+                byte[] key = Items.key(item);
+                growth.keeps(key.length);
+                found.add(key);
               }
             });
     call.reply().array(found.size());
@@ -45,6 +49,7 @@ final class ScanCommands {
     List<Object> found = new ArrayList<>();
     long visits = options.count() > Long.MAX_VALUE / 10 ? Long.MAX_VALUE : 10 * options.count();
     List<byte[]> told = new ArrayList<>();
+    Growth growth = new Growth(call);
     long seen = 0;
     do {
       found.clear();
@@ -58,6 +63,7 @@ final class ScanCommands {
         if (call.engine().keys().isExpired(item)) {
           call.engine().keys().find(call.db(), key); // Which removes it.
         } else {
+          growth.keeps(key.length);
           told.add(key);
         }
       }

@@ -11,6 +11,7 @@ import io.sentinelha.resp.Reply;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.ElementScan;
 import io.sentinelha.server.command.base.Elements;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.command.base.Picks;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -195,12 +196,14 @@ public final class SetCommands implements CommandFamily {
   /** Some members, each at most once. */
   private List<byte[]> choose(Call call, SetValue set, long count) {
     List<byte[]> chosen = new ArrayList<>();
+    Growth growth = new Growth(call);
     if (Picks.isFew(set.size(), count)) {
       Set<Bytes> distinct = new HashSet<>();
       while (chosen.size() < count) {
         set.random(call.engine().random(), found);
         byte[] member = found.toArray();
         if (distinct.add(Bytes.of(member))) {
+          growth.keeps(member.length);
           chosen.add(member);
         }
       }
@@ -209,6 +212,7 @@ public final class SetCommands implements CommandFamily {
     Picks picks = new Picks(call.engine().random(), set.size(), count);
     for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
       if (picks.takesNext()) {
+        growth.keeps(cursor.member().length());
         chosen.add(cursor.member().toArray());
       }
     }

@@ -5,6 +5,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
@@ -44,6 +45,7 @@ final class LcsCommand {
       throw CommandError.of(
           "ERR Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
     }
+    Growth.require(call, cells / Byte.SIZE + Integer.BYTES * (b.length() + 1L));
     BitSet goesUp = new BitSet((int) cells);
     int total = compare(a, b, goesUp);
     if (options.length) {

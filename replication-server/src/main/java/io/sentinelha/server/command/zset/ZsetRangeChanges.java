@@ -13,6 +13,8 @@ import java.util.List;
 /** ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
 final class ZsetRangeChanges {
 
+  private static final int BATCH_BYTES = 16 << 10;
+
   ZsetRangeChanges() {}
 
   void register(Registry registry) {
@@ -33,22 +35,29 @@ final class ZsetRangeChanges {
       return;
     }
     RankRange range = bounds.in(zset);
-    List<byte[]> members = members(zset, range);
-    for (byte[] member : members) {
-      zset.remove(member, 0, member.length);
+    for (long left = range.count(); left > 0; ) {
+      for (byte[] member : someMembers(zset, range.from(), left)) {
+        zset.remove(member, 0, member.length);
+        left--;
+      }
     }
-    if (!members.isEmpty()) {
-      call.changed(1, ZSET, call.command().name(), members.size());
+    if (range.count() > 0) {
+      call.changed(1, ZSET, call.command().name(), range.count());
       Elements.removeIfEmpty(call, 1, zset);
     }
-    call.reply().integer(members.size());
+    call.reply().integer(range.count());
   }
 
-  private static List<byte[]> members(ZsetValue zset, RankRange range) {
+  /** At least one. A full server must be able to delete, so not all are copied at once. */
+  private static List<byte[]> someMembers(ZsetValue zset, long from, long most) {
     List<byte[]> members = new ArrayList<>();
-    ZsetValue.Cursor cursor = zset.cursor(range.count() == 0 ? 0 : range.from(), false);
-    while (members.size() < range.count() && cursor.next()) {
+    ZsetValue.Cursor cursor = zset.cursor(from, false);
+    for (long bytes = 0; members.size() < most && bytes < BATCH_BYTES; ) {
+      if (!cursor.next()) {
+        throw new IllegalStateException("a sorted set with fewer members than it says");
+      }
       members.add(cursor.member().toArray());
+      bytes += 1L + cursor.member().length();
     }
     return members;
   }

@@ -65,10 +65,10 @@ final class RankInner extends RankNode {
   }
 
   @Override
-  @Nullable RankNode add(double score, byte[] item, int newEpoch) {
+  @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch) {
     int at = childFor(score, item);
     RankNode child = ownChild(at, newEpoch);
-    RankNode split = child.add(score, item, newEpoch);
+    RankNode split = child.add(score, item, isLast && at == size - 1, newEpoch);
     count++;
     if (split == null) {
       return null;

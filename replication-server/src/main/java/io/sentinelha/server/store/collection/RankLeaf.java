@@ -81,13 +81,14 @@ final class RankLeaf extends RankNode {
   }
 
   @Override
-  @Nullable RankNode add(double score, byte[] item, int newEpoch) {
+  @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch) {
     int at = search(score, item);
     if (size < MOST) {
       insert(at, score, item);
       return null;
     }
-    int from = at == MOST ? MOST : MOST / 2; // Who adds in order fills the leaves.
+    // Who adds in order fills the leaves. Further in, falling scores would get a leaf each.
+    int from = at == MOST && isLast ? MOST : MOST / 2;
     RankLeaf right = cut(from, newEpoch);
     if (at > from || at == MOST) {
       right.insert(at - from, score, item);

@@ -30,8 +30,12 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
   /** This node or, if it is another epoch's, a copy. */
   abstract RankNode own(int newEpoch);
 
-  /** Adds an item; returns the right half if it had to be split. */
-  abstract @Nullable RankNode add(double score, byte[] item, int newEpoch);
+  /**
+   * Adds an item; returns the right half if it had to be split.
+   *
+   * @param isLast whether no node of the ranking has higher items
+   */
+  abstract @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch);
 
   abstract void remove(double score, byte[] item, int newEpoch);
 

@@ -24,21 +24,17 @@ final class Ranking {
     return new Ranking(this);
   }
 
-  long size() {
-    return root.count;
-  }
-
   /** Bytes of the nodes, about. */
   long memory() {
     // Leaves are two thirds full, inner nodes are few.
-    return 64 + root.count * 20L;
+    return 64 + root.count * 26L;
   }
 
   /** Adds an item that is not there. */
   void add(byte[] item) {
     RankNode mine = root.own(epoch);
     root = mine;
-    RankNode right = mine.add(Layout.score(item), item, epoch);
+    RankNode right = mine.add(Layout.score(item), item, true, epoch);
     if (right != null) {
       root = RankInner.of(mine, right, epoch);
     }

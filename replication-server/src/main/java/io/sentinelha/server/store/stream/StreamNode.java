@@ -15,7 +15,7 @@ final class StreamNode {
   private static final long DELETED = 1;
   private static final long SAME_FIELDS = 2;
 
-  /** Redis reserves that much for a node that it begins, and gives it back when it is full. */
+  /** What a node begins with; what is left of it is given back when the node is full. */
   private static final int ROOM = 256;
 
   /** The id of the first entry that it had. */

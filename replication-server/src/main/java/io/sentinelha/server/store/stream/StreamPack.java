@@ -16,6 +16,9 @@ final class StreamPack {
 
   static final int HEADER = PackedEntry.HEADER;
 
+  /** Room for the number that ends an entry, so that a long value is not copied for it. */
+  private static final int TAIL = 16;
+
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
   private static final VarHandle SHORT =
@@ -52,8 +55,16 @@ final class StreamPack {
     return Arrays.copyOf(bytes, length);
   }
 
+  /** Bytes that it takes on the heap. */
+  int capacity() {
+    return bytes.length;
+  }
+
+  /** Gives back what it does not use, if that is worth a copy. */
   void shrink() {
-    bytes = toArray();
+    if (bytes.length - length > length / 32) {
+      bytes = toArray();
+    }
   }
 
   // --- Reading ---
@@ -75,7 +86,7 @@ final class StreamPack {
     return PackedEntry.isNumber(bytes, at);
   }
 
-  /** The number at a place where one stands; as text it would be read as one. */
+  /** The number at a place where one stands. */
   long number(int at) {
     if (!isNumber(at)) {
       throw new IllegalStateException("no number in a listpack at " + at);
@@ -132,7 +143,8 @@ final class StreamPack {
 
   private void reserve(int more) {
     if (length + more > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(length + more, bytes.length + (bytes.length >> 1)));
+      bytes =
+          Arrays.copyOf(bytes, Math.max(length + more + TAIL, bytes.length + (bytes.length >> 1)));
     }
   }
 

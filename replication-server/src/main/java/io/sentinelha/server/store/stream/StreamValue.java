@@ -86,7 +86,7 @@ public final class StreamValue implements Value {
     for (Sorted<StreamId, StreamNode>.Place at = nodes.first(); !at.isEnd(); at.next()) {
       StreamNode node = at.value().copy(twin.edition);
       twin.nodes.put(node.master, node);
-      twin.bytes += node.pack.length();
+      twin.bytes += node.pack.capacity();
     }
     forEachGroup(
         group -> {
@@ -195,22 +195,21 @@ public final class StreamValue implements Value {
       size += each.length();
     }
     StreamNode last = nodes.isEmpty() ? null : nodes.last().value();
-    if (last == null || last.pack.length() + size >= maxBytes) {
-      last = null;
-    } else if (maxEntries > 0 && last.count() + last.deleted() >= maxEntries) {
-      last = own(last);
-      last.pack.shrink();
+    if (last != null
+        && (last.pack.length() + size >= maxBytes
+            || (maxEntries > 0 && last.count() + last.deleted() >= maxEntries))) {
+      close(last);
       last = null;
     }
     if (last == null) {
       StreamNode node = StreamNode.begin(id, pairs, edition);
       nodes.put(id, node);
-      bytes += node.pack.length();
+      bytes += node.pack.capacity();
     } else {
       StreamNode node = own(last);
-      bytes -= node.pack.length();
+      bytes -= node.pack.capacity();
       node.append(id, pairs);
-      bytes += node.pack.length();
+      bytes += node.pack.capacity();
     }
     length++;
     entriesAdded++;
@@ -220,12 +219,20 @@ public final class StreamValue implements Value {
     }
   }
 
+  private void close(StreamNode full) {
+    StreamNode mine = own(full);
+    bytes -= mine.pack.capacity();
+    mine.pack.shrink();
+    bytes += mine.pack.capacity();
+  }
+
   private StreamNode own(StreamNode node) {
     if (node.owner == edition) {
       return node;
     }
     StreamNode mine = node.copy(edition);
     nodes.put(mine.master, mine);
+    bytes += mine.pack.capacity() - node.pack.capacity();
     return mine;
   }
 
@@ -258,14 +265,14 @@ public final class StreamValue implements Value {
       return;
     }
     StreamNode mine = own(node);
-    bytes -= mine.pack.length();
+    bytes -= mine.pack.capacity();
     mine.delete(entry.flagsAt());
-    bytes += mine.pack.length();
+    bytes += mine.pack.capacity();
   }
 
   private void drop(StreamNode node) {
     nodes.remove(node.master);
-    bytes -= node.pack.length();
+    bytes -= node.pack.capacity();
   }
 
   /**
@@ -305,9 +312,9 @@ public final class StreamValue implements Value {
       if (!all.test(node)) {
         if (!whole) {
           StreamNode mine = own(node);
-          bytes -= mine.pack.length();
+          bytes -= mine.pack.capacity();
           length -= some.applyAsLong(mine);
-          bytes += mine.pack.length();
+          bytes += mine.pack.capacity();
         }
         break;
       }

@@ -129,7 +129,7 @@ final class StreamValueTest {
     }
     assertThat(text(stream, false)).isEqualTo(text(model, false));
     assertThat(text(stream, true)).isEqualTo(text(model, true));
-    assertThat(((StreamValue) stream.copy()).memory()).isEqualTo(stream.memory());
+    assertThat(((StreamValue) stream.copy()).memory()).isLessThanOrEqualTo(stream.memory());
     stream.trimToLength(0, false, 0);
     List<Slice> names = new ArrayList<>();
     stream.forEachGroup(group -> names.add(group.name()));
