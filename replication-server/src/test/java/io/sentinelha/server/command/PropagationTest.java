@@ -43,6 +43,8 @@ final class PropagationTest {
         "incr n; incr n",
         "incrbyfloat n 0.5; SET n 5.5 KEEPTTL",
         "append s x; append s x",
+        "bitfield k overflow fail set u2 80 9; bitfield k overflow fail set u2 80 9",
+        "bitfield s overflow fail set u2 0 9;",
         "setrange s 1 x; setrange s 1 x",
         "setrange s 1 ;",
         "mset a 1 b 2; mset a 1 b 2",

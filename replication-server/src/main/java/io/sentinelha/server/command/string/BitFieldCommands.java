@@ -82,7 +82,7 @@ final class BitFieldCommands {
     } else if (old != null && !Items.isRaw(old)) {
       StringChanges.write(call, old, 0, Slice.of(new byte[] {Items.text(old).toArray()[0]}));
     }
-    boolean changed = false;
+    boolean changed = grown; // Also if every operation fails, or replicas would not have it.
     call.reply().array(operations.size());
     for (Operation each : operations) {
       long before = get(call.findString(1), each);
@@ -100,7 +100,7 @@ final class BitFieldCommands {
       if (before != after.value()) {
         put(call, each, after.value());
       }
-      changed |= grown || before != after.value();
+      changed |= before != after.value();
     }
     if (changed) {
       call.changed(1, STRING, "setbit");
