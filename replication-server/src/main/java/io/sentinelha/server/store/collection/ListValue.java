@@ -137,8 +137,20 @@ public final class ListValue implements Value {
   public void set(long index, Slice element) {
     int node = nodes.find(index, size);
     Listpack row = nodes.own(node);
-    row.replace(row.at(nodes.foundIndex()), element.array(), element.start(), element.length());
+    int at = row.at(nodes.foundIndex());
+    int more =
+        PackedEntry.size(element.array(), element.start(), element.length()) - (row.next(at) - at);
+    if (row.count() == 1
+        || more <= 0
+        || forms.fitsNode(row.count(), row.size() + Listpack.FRAME + more)) {
+      row.replace(at, element.array(), element.start(), element.length());
+      nodes.changed(row);
+      return;
+    }
+    row.remove(at, 1);
     nodes.changed(row);
+    size--;
+    insert(index, element);
   }
 
   /** Puts an element where another is; that and all behind it move on. */
@@ -159,6 +171,8 @@ public final class ListValue implements Value {
           nodes.insert(++node, new Listpack());
           inside = 0;
         }
+      } else if (fits(nodes.get(node - 1), element.array(), element.start(), element.length())) {
+        inside = nodes.get(--node).count();
       } else {
         nodes.insert(node, new Listpack());
       }

@@ -99,8 +99,10 @@ final class Nodes {
     boolean left = node < count / 2 || (node == 0 && count == 1);
     if (left ? first == 0 : first + count == array.length) {
       int room = Math.max(1, count / 2);
-      @Nullable Listpack[] grown = new Listpack[count + room];
-      int start = left ? room : 0;
+      // The other end keeps its room, or pushes at both ends would take it from each other.
+      int other = Math.min(room, array.length - count);
+      @Nullable Listpack[] grown = new Listpack[count + room + other];
+      int start = left ? room : other;
       System.arraycopy(array, first, grown, start, count);
       array = grown;
       first = start;

@@ -150,6 +150,36 @@ final class CollectionsTest {
     assertThat(content(read, 0, false)).isEqualTo(model);
   }
 
+  @Test
+  void elementsThatAreReplacedByLongOnesDoNotShareAChunk() {
+    ListValue list = new ListValue(forms);
+    for (int i = 0; i < 100; i++) {
+      list.push(true, slice("a"));
+    }
+
+    for (int i = 0; i < 100; i++) {
+      list.set(i * 7 % 100, slice("x".repeat(9_000)));
+    }
+
+    assertThat(list.nodes()).isEqualTo(100);
+    assertThat(content(list, 0, false)).hasSize(100).containsOnly("x".repeat(9_000));
+  }
+
+  @Test
+  void insertsBeforeAFullChunkFillTheOneBefore() {
+    forms.list(10);
+    ListValue list = new ListValue(forms);
+    for (int i = 0; i < 20; i++) {
+      list.push(true, slice("old"));
+    }
+
+    for (int i = 0; i < 100; i++) {
+      list.insert(10L + i, slice("new"));
+    }
+
+    assertThat(list.nodes()).isEqualTo(12);
+  }
+
   private static void step(
       ListValue list, List<String> model, SplittableRandom random, boolean grow) {
     String element = text(random, 300);
