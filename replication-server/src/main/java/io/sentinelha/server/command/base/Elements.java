@@ -23,4 +23,12 @@ public final class Elements {
   public static void tell(Reply reply, Text text) {
     reply.bulk(text.array(), text.start(), text.length());
   }
+
+  /**
+   * Whether a difference is found sooner by removing the members of the others from a copy of the
+   * first than by looking for each of its members in all of them.
+   */
+  public static boolean isCheaperToRemove(long inFirst, int others, long inOthers) {
+    return inFirst + inOthers < inFirst * others / 2;
+  }
 }

@@ -144,6 +144,14 @@ final class SetAlgebra {
     if (first == null) {
       return;
     }
+    List<@Nullable SetValue> others = sets.subList(1, sets.size());
+    long inOthers = others.stream().mapToLong(set -> set == null ? 0 : set.size()).sum();
+    if (Elements.isCheaperToRemove(first.size(), others.size(), inOthers)) {
+      SetValue rest = first.copy();
+      unite(others, member -> rest.remove(member.array(), member.start(), member.length()));
+      unite(List.of(rest), into);
+      return;
+    }
     for (SetValue.Cursor cursor = first.cursor(); cursor.next(); ) {
       int i = 1;
       while (i < sets.size() && !contains(sets.get(i), cursor.member())) {

@@ -4,6 +4,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.command.base.Floats;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
@@ -198,19 +199,26 @@ final class ZsetAlgebra {
   }
 
   private static void subtract(Request request, ZsetValue result) {
-    List<ScoredSource> sources = request.sources;
-    sources
-        .get(0)
-        .forEach(
-            (member, score) -> {
-              for (int i = 1; i < sources.size(); i++) {
-                if (!Double.isNaN(sources.get(i).score(member))) {
-                  return true;
-                }
-              }
-              put(request, result, member, score);
-              return true;
-            });
+    ScoredSource first = request.sources.get(0);
+    List<ScoredSource> others = request.sources.subList(1, request.sources.size());
+    long inOthers = others.stream().mapToLong(ScoredSource::size).sum();
+    boolean removes = Elements.isCheaperToRemove(first.size(), others.size(), inOthers);
+    first.forEach(
+        (member, score) -> {
+          if (removes || others.stream().allMatch(other -> Double.isNaN(other.score(member)))) {
+            put(request, result, member, score);
+          }
+          return true;
+        });
+    for (int i = 0; removes && i < others.size(); i++) {
+      others
+          .get(i)
+          .forEach(
+              (member, score) -> {
+                result.remove(member.array(), member.start(), member.length());
+                return true;
+              });
+    }
   }
 
   private static void countIntersection(Call call) {
