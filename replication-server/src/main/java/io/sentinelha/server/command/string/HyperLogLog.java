@@ -66,18 +66,38 @@ final class HyperLogLog {
 
   /** A copy of what stands in a string. */
   static HyperLogLog of(Slice text) {
-    byte[] bytes = text.toArray();
+    check(text);
+    return new HyperLogLog(text.toArray(), text.length());
+  }
+
+  private static void check(Slice text) {
+    byte[] bytes = text.array();
+    int at = text.start();
     boolean valid =
-        bytes.length >= HEADER
-            && bytes[0] == 'H'
-            && bytes[1] == 'Y'
-            && bytes[2] == 'L'
-            && bytes[3] == 'L'
-            && (bytes[4] == SPARSE || (bytes[4] == DENSE && bytes.length == DENSE_BYTES));
+        text.length() >= HEADER
+            && bytes[at] == 'H'
+            && bytes[at + 1] == 'Y'
+            && bytes[at + 2] == 'L'
+            && bytes[at + 3] == 'L'
+            && (bytes[at + 4] == SPARSE
+                || (bytes[at + 4] == DENSE && text.length() == DENSE_BYTES));
     if (!valid) {
       throw CommandError.of("WRONGTYPE Key is not a valid HyperLogLog string value.");
     }
-    return new HyperLogLog(bytes, bytes.length);
+  }
+
+  /** The estimate that stands in a string, read in place; negative if it is not valid any more. */
+  static long cachedIn(Slice text) {
+    check(text);
+    return (long) LONGS.get(text.array(), text.start() + ESTIMATE);
+  }
+
+  /** Whether a string is dense and would not change by an element, read in place. */
+  static boolean covers(Slice text, byte[] element, int from, int size) {
+    check(text);
+    long hash = HyperLogLogMath.hash(element, from, size);
+    return text.array()[text.start() + 4] == DENSE
+        && zeros(hash) <= dense(text.array(), text.start(), index(hash));
   }
 
   byte[] array() {
@@ -101,9 +121,16 @@ final class HyperLogLog {
    */
   boolean add(byte[] element, int from, int size, long sparseLimit) {
     long hash = HyperLogLogMath.hash(element, from, size);
-    int index = (int) hash & (REGISTERS - 1);
-    long rest = (hash >>> INDEX_BITS) | (1L << HASH_BITS);
-    return raise(index, Long.numberOfTrailingZeros(rest) + 1, sparseLimit);
+    return raise(index(hash), zeros(hash), sparseLimit);
+  }
+
+  private static int index(long hash) {
+    return (int) hash & (REGISTERS - 1);
+  }
+
+  /** What an element raises its register to. */
+  private static int zeros(long hash) {
+    return Long.numberOfTrailingZeros((hash >>> INDEX_BITS) | (1L << HASH_BITS)) + 1;
   }
 
   /** Raises a register to a value; returns false if it is not lower. */
@@ -168,10 +195,14 @@ final class HyperLogLog {
   }
 
   private int dense(int index) {
+    return dense(bytes, 0, index);
+  }
+
+  private static int dense(byte[] bytes, int start, int index) {
     int bit = index * 6;
-    int at = HEADER + (bit >> 3);
+    int at = start + HEADER + (bit >> 3);
     int shift = bit & 7;
-    int next = at + 1 < bytes.length ? bytes[at + 1] & 0xff : 0;
+    int next = shift > 2 ? bytes[at + 1] & 0xff : 0;
     return (((bytes[at] & 0xff) >> shift) | (next << (8 - shift))) & 63;
   }
 

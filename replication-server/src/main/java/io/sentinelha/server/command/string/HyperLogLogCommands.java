@@ -4,6 +4,7 @@ import static io.sentinelha.server.keyspace.NotificationClass.STRING;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -51,6 +52,10 @@ public final class HyperLogLogCommands implements CommandFamily {
   private void add(Call call) {
     Args args = call.args();
     Object old = call.findString(1);
+    if (old != null && Items.isRaw(old) && coversAll(Items.text(old), args)) {
+      call.reply().integer(0);
+      return;
+    }
     HyperLogLog hll = of(old);
     boolean changed = hll == null;
     if (hll == null) {
@@ -74,6 +79,16 @@ public final class HyperLogLogCommands implements CommandFamily {
     call.reply().integer(changed ? 1 : 0);
   }
 
+  /** The usual case once many elements were seen; it needs no copy. */
+  private static boolean coversAll(Slice text, Args args) {
+    int i = 2;
+    while (i < args.count()
+        && HyperLogLog.covers(text, args.buffer(), args.start(i), args.length(i))) {
+      i++;
+    }
+    return i > 2 && i == args.count();
+  }
+
   private static void count(Call call) {
     Args args = call.args();
     if (args.count() > 2) {
@@ -88,6 +103,12 @@ public final class HyperLogLogCommands implements CommandFamily {
       return;
     }
     Object string = call.readString(1);
+    long cached =
+        string != null && Items.isRaw(string) ? HyperLogLog.cachedIn(Items.text(string)) : -1;
+    if (cached >= 0) {
+      call.reply().integer(cached);
+      return;
+    }
     HyperLogLog hll = of(string);
     if (hll == null) {
       call.reply().integer(0);
