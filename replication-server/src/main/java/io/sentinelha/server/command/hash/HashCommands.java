@@ -16,6 +16,7 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.Text;
+import org.jspecify.annotations.Nullable;
 
 /** Hashes. */
 public final class HashCommands implements CommandFamily {
@@ -26,8 +27,6 @@ public final class HashCommands implements CommandFamily {
   private static final CommandError NO_FLOAT = CommandError.of("ERR hash value is not a float");
   private static final CommandError NAN_OR_INFINITY =
       CommandError.of("ERR value is NaN or Infinity");
-
-  private final Text found = new Text();
 
   public HashCommands() {}
 
@@ -103,17 +102,21 @@ public final class HashCommands implements CommandFamily {
     call.reply().integer(1);
   }
 
-  private boolean find(HashValue hash, Args args, int name) {
-    return hash.get(args.buffer(), args.start(name), args.length(name), found);
+  /** The value of the field that an argument names. */
+  private static @Nullable Text find(@Nullable HashValue hash, Args args, int name) {
+    Text found = new Text();
+    return hash != null && hash.get(args.buffer(), args.start(name), args.length(name), found)
+        ? found
+        : null;
   }
 
   private void get(Call call) {
     HashValue hash = call.read(1, HashValue.class);
-    tell(call, hash != null && find(hash, call.args(), 2));
+    tell(call, find(hash, call.args(), 2));
   }
 
-  private void tell(Call call, boolean isThere) {
-    if (isThere) {
+  private static void tell(Call call, @Nullable Text found) {
+    if (found != null) {
       call.reply().bulk(found.array(), found.start(), found.length());
     } else {
       call.reply().nil();
@@ -125,7 +128,7 @@ public final class HashCommands implements CommandFamily {
     int count = call.args().count();
     call.reply().array(count - 2L);
     for (int i = 2; i < count; i++) {
-      tell(call, hash != null && find(hash, call.args(), i));
+      tell(call, find(hash, call.args(), i));
     }
   }
 
@@ -150,8 +153,8 @@ public final class HashCommands implements CommandFamily {
 
   private void textLength(Call call) {
     HashValue hash = call.read(1, HashValue.class);
-    boolean isThere = hash != null && find(hash, call.args(), 2);
-    call.reply().integer(isThere ? found.length() : 0);
+    Text found = find(hash, call.args(), 2);
+    call.reply().integer(found != null ? found.length() : 0);
   }
 
   private static void exists(Call call) {
@@ -166,7 +169,8 @@ public final class HashCommands implements CommandFamily {
     long by = args.number(3);
     HashValue hash = call.write(1, HashValue.class);
     long before = 0;
-    if (hash != null && find(hash, args, 2)) {
+    Text found = find(hash, args, 2);
+    if (found != null) {
       before = Numbers.parse(found.array(), found.start(), found.length(), NO_INTEGER);
     }
     long sum = before + by;
@@ -186,8 +190,9 @@ public final class HashCommands implements CommandFamily {
     }
     HashValue hash = call.write(1, HashValue.class);
     LongDouble sum = by;
-    if (hash != null && find(hash, args, 2)) {
-      sum = existing().plus(by);
+    Text found = find(hash, args, 2);
+    if (found != null) {
+      sum = existing(found).plus(by);
     }
     if (!sum.isFinite()) {
       throw CommandError.of("ERR increment would produce NaN or Infinity");
@@ -199,7 +204,7 @@ public final class HashCommands implements CommandFamily {
     call.reply().bulk(text);
   }
 
-  private LongDouble existing() {
+  private static LongDouble existing(Text found) {
     try {
       return LongDouble.parse(found.slice());
     } catch (CommandError e) {

@@ -16,9 +16,6 @@ import java.util.random.RandomGenerator;
 /** HRANDFIELD. */
 final class HashPicks {
 
-  private final Text name = new Text();
-  private final Text value = new Text();
-
   HashPicks() {}
 
   void pick(Call call) {
@@ -28,7 +25,8 @@ final class HashPicks {
       if (hash == null) {
         call.reply().nil();
       } else {
-        hash.random(call.engine().random(), name, value);
+        Text name = new Text();
+        hash.random(call.engine().random(), name, new Text());
         Elements.tell(call.reply(), name);
       }
       return;
@@ -63,6 +61,8 @@ final class HashPicks {
   }
 
   private void repeated(Call call, HashValue hash, long count, boolean withValues) {
+    Text name = new Text();
+    Text value = new Text();
     RandomGenerator random = call.engine().random();
     begin(call.reply(), count, withValues);
     for (long i = 0; i < count && !call.client().isClosing(); i++) {
@@ -86,6 +86,8 @@ final class HashPicks {
   }
 
   private void few(Call call, HashValue hash, long count, boolean withValues) {
+    Text name = new Text();
+    Text value = new Text();
     Set<Bytes> taken = new HashSet<>();
     begin(call.reply(), count, withValues);
     while (taken.size() < count) {

@@ -16,8 +16,6 @@ import io.sentinelha.server.store.collection.Text;
 /** Lists. */
 public final class ListCommands implements CommandFamily {
 
-  private final Text found = new Text();
-
   public ListCommands() {}
 
   @Override
@@ -86,11 +84,12 @@ public final class ListCommands implements CommandFamily {
     if (several) {
       reply.array(count);
     }
-    take(call, 1, list, tail, count, found);
+    take(call, 1, list, tail, count);
   }
 
   /** Takes elements, tells each, and says what happened to the key. */
-  static void take(Call call, int key, ListValue list, boolean tail, long count, Text found) {
+  static void take(Call call, int key, ListValue list, boolean tail, long count) {
+    Text found = new Text();
     for (long i = 0; i < count; i++) {
       list.pop(tail, found);
       Elements.tell(call.reply(), found);
@@ -116,6 +115,7 @@ public final class ListCommands implements CommandFamily {
       call.reply().nil();
       return;
     }
+    Text found = new Text();
     list.get(at, found);
     Elements.tell(call.reply(), found);
   }

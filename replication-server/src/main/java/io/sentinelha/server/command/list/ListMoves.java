@@ -21,8 +21,6 @@ final class ListMoves {
   private static final byte[] RPOPLPUSH = "RPOPLPUSH".getBytes(ISO_8859_1);
   private static final byte[] LMOVE = "LMOVE".getBytes(ISO_8859_1);
 
-  private final Text found = new Text();
-
   ListMoves() {}
 
   void register(Registry registry) {
@@ -56,6 +54,7 @@ final class ListMoves {
       return false;
     }
     ListValue to = call.write(2, ListValue.class);
+    Text found = new Text();
     from.pop(fromTail, found);
     byte[] element = found.toArray();
     if (to == null) {

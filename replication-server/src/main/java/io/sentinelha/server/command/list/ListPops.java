@@ -11,15 +11,12 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ListValue;
-import io.sentinelha.server.store.collection.Text;
 
 /** Taking elements from the first of several lists: BLPOP, BRPOP, LMPOP, BLMPOP. */
 final class ListPops {
 
   private static final byte[] LPOP = "LPOP".getBytes(ISO_8859_1);
   private static final byte[] RPOP = "RPOP".getBytes(ISO_8859_1);
-
-  private final Text found = new Text();
 
   ListPops() {}
 
@@ -40,7 +37,7 @@ final class ListPops {
       if (list != null) {
         byte[] name = args.bytes(key);
         call.reply().array(2).bulk(name);
-        ListCommands.take(call, key, list, tail, 1, found);
+        ListCommands.take(call, key, list, tail, 1);
         call.propagate(tail ? RPOP : LPOP, name);
         return;
       }
@@ -73,7 +70,7 @@ final class ListPops {
         long count = Math.min(most, list.size());
         Reply reply = call.reply();
         reply.array(2).bulk(name).array(count);
-        ListCommands.take(call, key, list, tail, count, found);
+        ListCommands.take(call, key, list, tail, count);
         call.propagate(tail ? RPOP : LPOP, name, Numbers.text(count));
         return true;
       }

@@ -29,8 +29,6 @@ public final class SetCommands implements CommandFamily {
   private static final byte[] SREM = "SREM".getBytes(ISO_8859_1);
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
 
-  private final Text found = new Text();
-
   public SetCommands() {}
 
   @Override
@@ -154,6 +152,7 @@ public final class SetCommands implements CommandFamily {
       call.reply().nil();
       return;
     }
+    Text found = new Text();
     set.random(call.engine().random(), found);
     byte[] member = found.toArray();
     set.remove(member, 0, member.length);
@@ -198,6 +197,7 @@ public final class SetCommands implements CommandFamily {
     List<byte[]> chosen = new ArrayList<>();
     Growth growth = new Growth(call);
     if (Picks.isFew(set.size(), count)) {
+      Text found = new Text();
       Set<Bytes> distinct = new HashSet<>();
       while (chosen.size() < count) {
         set.random(call.engine().random(), found);
@@ -228,6 +228,7 @@ public final class SetCommands implements CommandFamily {
     long count = several ? Arguments.count(args, 2) : 1;
     SetValue set = call.read(1, SetValue.class);
     Reply reply = call.reply();
+    Text found = new Text();
     if (!several) {
       if (set == null) {
         reply.nil();
