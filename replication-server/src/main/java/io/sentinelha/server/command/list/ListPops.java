@@ -46,8 +46,11 @@ final class ListPops {
   }
 
   private void blmpop(Call call) {
-    long millis = Arguments.timeout(call.args(), 1, call.now());
-    KeyList keys = KeyList.counted(call.args(), 2);
+    Args args = call.args();
+    KeyList keys = KeyList.counted(args, 2);
+    ListMoves.isTail(args, keys.requireBehind(args)); // Redis names a wrong timeout last.
+    keys.count(args);
+    long millis = Arguments.timeout(args, 1, call.now());
     if (!tryPopSeveral(call, keys)) {
       KeyList.block(call, keys.names(call.args()), ValueType.LIST, millis);
     }

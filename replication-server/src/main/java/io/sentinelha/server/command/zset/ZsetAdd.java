@@ -110,7 +110,10 @@ final class ZsetAdd {
   }
 
   private static void add(Call call) {
-    Work work = new Work();
+    add(call, new Work());
+  }
+
+  private static void add(Call call, Work work) {
     int first = work.options(call.args());
     work.check(call.args().count() - first);
     run(call, work, first);
@@ -119,7 +122,7 @@ final class ZsetAdd {
   private static void increment(Call call) {
     Work work = new Work();
     work.increment = true;
-    run(call, work, 2);
+    add(call, work);
   }
 
   private static void run(Call call, Work work, int first) {

@@ -94,8 +94,11 @@ final class ZsetPops {
   }
 
   private static void bzmpop(Call call) {
-    long millis = Arguments.timeout(call.args(), 1, call.now());
-    KeyList keys = KeyList.counted(call.args(), 2);
+    Args args = call.args();
+    KeyList keys = KeyList.counted(args, 2);
+    isMax(args, keys.requireBehind(args)); // Of several mistakes Redis names the timeout last.
+    keys.count(args);
+    long millis = Arguments.timeout(args, 1, call.now());
     if (!tryPop(call, keys)) {
       KeyList.block(call, keys.names(call.args()), ValueType.ZSET, millis);
     }

@@ -15,7 +15,7 @@ public final class Forms implements Unpacker {
   private static final int MOST_NODE_BYTES = 8192;
 
   final SipHash hash;
-  int hashEntries = 128;
+  int hashEntries = 512;
   int hashValue = 64;
   int setIntegers = 512;
   int zsetEntries = 128;
