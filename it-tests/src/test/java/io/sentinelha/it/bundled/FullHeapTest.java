@@ -125,6 +125,27 @@ final class FullHeapTest {
     }
   }
 
+  @Test
+  void aScriptGetsItsResultOrAnErrorAndTheServerLives(@TempDir Path folder) throws Exception {
+    String flags = "local t = {} for i = 1, 8e6 do t[i] = true end ";
+    List<String> replies =
+        afterScripts(
+            folder,
+            flags + "return table.maxn(t)",
+            "local t = {} for i = 1, 10000 do t[i] = i end t[1] = t return cjson.encode(t)",
+            "return cmsgpack.unpack(string.char(221, 255, 255, 255, 255):rep(20000))",
+            "local s, t = ('x'):rep(1e6), {}"
+                + " for i = 1, 400 do t[i] = select(2, pcall(function() error(s) end)) end"
+                + " return t[400]:sub(1, 17)",
+            "local f, t = loadstring('return {' .. ('1,'):rep(2e5) .. '}'), {}"
+                + " for i = 1, 1000 do t[i] = f() end");
+
+    assertThat(replies.get(0)).isEqualTo("8000000");
+    assertThat(replies.get(1)).contains("excessive nesting");
+    assertThat(replies.get(2)).contains("nested too deeply");
+    assertThat(replies.subList(3, 5)).allMatch(reply -> reply.contains("not enough memory"));
+  }
+
   /** What each script replies. */
   private static List<String> afterScripts(Path folder, String... scripts) throws Exception {
     int port = Ports.free(1).get(0);

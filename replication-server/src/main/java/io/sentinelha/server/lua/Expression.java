@@ -90,6 +90,7 @@ interface Expression {
       implements Expression {
     @Override
     public Object value(Frame frame) {
+      Heap.reserve((long) LuaTable.BYTES_PER_FIELD * fields.size());
       List<Object> items = new ArrayList<>();
       List<Object> pairs = new ArrayList<>();
       for (int i = 0; i < fields.size(); i++) {

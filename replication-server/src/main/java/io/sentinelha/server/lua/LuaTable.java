@@ -2,17 +2,16 @@ package io.sentinelha.server.lua;
 
 import static io.sentinelha.server.lua.Values.NIL;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table: an array for the keys from 1 on, and the other keys in the order of their arrival. */
 public final class LuaTable {
 
-  private static final int BYTES_PER_FIELD = 64;
+  static final int BYTES_PER_FIELD = 64;
   private static final int LONG_ARRAY = 1 << 16;
 
   /**
@@ -204,12 +203,9 @@ public final class LuaTable {
     return field == null ? Values.several(NIL) : Values.several(field.key, field.value);
   }
 
-  public List<Object> keys() {
-    List<Object> keys = new ArrayList<>();
-    for (Object key = next(NIL)[0]; key != NIL; key = next(key)[0]) {
-      keys.add(key);
-    }
-    return keys;
+  /** One after the other, as {@link #next} finds them: a list would take more than the table. */
+  public Stream<Object> keys() {
+    return Stream.iterate(next(NIL)[0], key -> key != NIL, key -> next(key)[0]);
   }
 
   public @Nullable LuaTable metatable() {
@@ -228,7 +224,7 @@ public final class LuaTable {
   public void freeze() {
     if (!isReadOnly) {
       isReadOnly = true;
-      for (Object key : keys()) {
+      for (Object key : keys().toList()) {
         if (get(key) instanceof LuaTable inner) {
           inner.freeze();
         }

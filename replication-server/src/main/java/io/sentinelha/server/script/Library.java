@@ -142,7 +142,7 @@ final class Library {
         .keys()
         .forEach(key -> named.set(Values.show(key).toLowerCase(Locale.ROOT), given.get(key)));
     require(
-        named.keys().stream().allMatch(key -> ARGUMENTS.contains(Values.show(key))),
+        named.keys().allMatch(key -> ARGUMENTS.contains(Values.show(key))),
         "unknown argument given to redis.register_function");
     Object function = typed(named, "function_name", "string");
     Object callback = typed(named, "callback", "function");

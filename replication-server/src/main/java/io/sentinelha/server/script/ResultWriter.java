@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
+import java.util.Iterator;
 
 /** Makes a reply of what a script returns. */
 final class ResultWriter {
@@ -63,13 +64,14 @@ final class ResultWriter {
 
   private void collection(LuaTable table, int depth) {
     if (table.get("map") instanceof LuaTable map) {
-      reply.map(map.keys().size());
-      for (Object key : map.keys()) {
+      reply.map(map.keys().count());
+      for (Iterator<Object> keys = map.keys().iterator(); keys.hasNext(); ) {
+        Object key = keys.next();
         write(key, depth);
         write(map.get(key), depth);
       }
     } else if (table.get("set") instanceof LuaTable set) {
-      reply.set(set.keys().size());
+      reply.set(set.keys().count());
       set.keys().forEach(member -> write(member, depth));
     } else {
       int length = 0;

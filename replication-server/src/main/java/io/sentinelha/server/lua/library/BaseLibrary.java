@@ -4,6 +4,7 @@ import static io.sentinelha.server.lua.Values.NIL;
 import static io.sentinelha.server.lua.Values.several;
 import static io.sentinelha.server.lua.library.Given.define;
 
+import io.sentinelha.server.lua.Heap;
 import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaFunction;
@@ -81,6 +82,9 @@ public final class BaseLibrary {
   }
 
   private static Object raise(Object value, int level) {
+    if (value instanceof String text) {
+      Heap.reserve(3L * text.length()); // The position is put in front of a copy.
+    }
     throw new LuaError(value, level);
   }
 

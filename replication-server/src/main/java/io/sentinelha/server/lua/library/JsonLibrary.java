@@ -10,7 +10,7 @@ import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.NumberText;
 import io.sentinelha.server.lua.Values;
 import java.util.HexFormat;
-import java.util.List;
+import java.util.Iterator;
 
 /** The library {@code cjson}: its settings, and its writer. */
 final class JsonLibrary {
@@ -102,24 +102,39 @@ final class JsonLibrary {
     if (depth > whole(encodeDepth[0])) {
       throw new LuaError("Cannot serialise, excessive nesting (" + depth + ")");
     }
-    List<Object> keys = table.keys();
-    int length = arrayLength(table, keys);
-    Heap.append(out, length > 0 ? "[" : "{");
-    for (int i = 0; i < Math.max(length, keys.size()); i++) {
-      Heap.append(out, (i > 0 ? "," : "") + (length > 0 ? "" : name(keys.get(i)) + ":"));
-      write(out, length > 0 ? table.at(i + 1) : table.get(keys.get(i)), depth + 1);
+    int length = arrayLength(table);
+    if (length > 0) {
+      for (int i = 0; i < length; i++) {
+        Heap.append(out, i == 0 ? "[" : ",");
+        write(out, table.at(i + 1), depth + 1);
+      }
+      Heap.append(out, "]");
+      return;
     }
-    Heap.append(out, length > 0 ? "]" : "}");
+    Heap.append(out, "{");
+    for (Iterator<Object> keys = table.keys().iterator(); keys.hasNext(); ) {
+      Object key = keys.next();
+      Heap.append(out, name(key) + ":");
+      write(out, table.get(key), depth + 1);
+      Heap.append(out, keys.hasNext() ? "," : "");
+    }
+    Heap.append(out, "}");
   }
 
   /** 0 for a table that is written as an object. */
-  private int arrayLength(LuaTable table, List<Object> keys) {
-    if (!keys.stream().allMatch(key -> key instanceof Double n && n >= 1 && n % 1 == 0)) {
-      return 0;
+  private int arrayLength(LuaTable table) {
+    int length = 0;
+    long count = 0;
+    for (Object key = table.next(Values.NIL)[0]; key != Values.NIL; key = table.next(key)[0]) {
+      lua.step();
+      if (!(key instanceof Double n && n >= 1 && n % 1 == 0)) {
+        return 0;
+      }
+      length = Math.max(length, whole(key));
+      count++;
     }
-    int length = keys.stream().mapToInt(JsonLibrary::whole).max().orElse(0);
     long ratio = whole(sparse[1]);
-    boolean isSparse = ratio > 0 && length > ratio * keys.size() && length > whole(sparse[2]);
+    boolean isSparse = ratio > 0 && length > ratio * count && length > whole(sparse[2]);
     if (isSparse && !Values.isTrue(sparse[0])) {
       throw unfit(table, "excessively sparse array");
     }

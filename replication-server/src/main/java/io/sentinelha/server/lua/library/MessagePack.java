@@ -6,7 +6,7 @@ import io.sentinelha.server.lua.Heap;
 import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
-import java.util.List;
+import java.util.Iterator;
 import java.util.stream.IntStream;
 
 /**
@@ -77,15 +77,15 @@ final class MessagePack {
   }
 
   private void table(LuaTable table, int depth) {
-    List<Object> keys = table.keys();
-    boolean isArray =
-        IntStream.rangeClosed(1, keys.size()).allMatch(i -> table.at(i) != Values.NIL);
-    if (keys.size() < 16) {
-      code((isArray ? 0x90 : 0x80) + keys.size());
+    int count = (int) table.keys().count();
+    boolean isArray = IntStream.rangeClosed(1, count).allMatch(i -> table.at(i) != Values.NIL);
+    if (count < 16) {
+      code((isArray ? 0x90 : 0x80) + count);
     } else {
-      sized(isArray ? 0xdc : 0xde, 2, keys.size());
+      sized(isArray ? 0xdc : 0xde, 2, count);
     }
-    for (Object key : keys) {
+    for (Iterator<Object> keys = table.keys().iterator(); keys.hasNext(); ) {
+      Object key = keys.next();
       if (!isArray) {
         write(key, depth);
       }

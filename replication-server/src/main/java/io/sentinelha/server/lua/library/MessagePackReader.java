@@ -18,6 +18,9 @@ final class MessagePackReader {
   private final String data;
   private int at;
 
+  /** Items of the arrays around that are still to come; each needs a byte of the input. */
+  private int promised;
+
   MessagePackReader(Lua lua, String data) {
     this.lua = lua;
     this.data = data;
@@ -79,10 +82,12 @@ final class MessagePackReader {
       throw new LuaError("stack overflow (MessagePack is nested too deeply)");
     }
     // Made in its size, so that a nil in an array does not end it.
-    int items = isMap ? 0 : (int) Math.min(size, data.length() - at);
+    int items = isMap ? 0 : (int) Math.min(size, Math.max(0, data.length() - at - promised));
+    promised += items;
     Heap.reserve((long) Long.BYTES * items);
     LuaTable table = new LuaTable(Collections.nCopies(items, Values.NIL).toArray());
     for (long i = 1; i <= size; i++) {
+      promised -= i <= items ? 1 : 0;
       table.set(isMap ? read(depth + 1) : (Object) (double) i, read(depth + 1));
     }
     return table;

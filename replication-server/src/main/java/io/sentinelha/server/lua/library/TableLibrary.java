@@ -10,7 +10,7 @@ import io.sentinelha.server.lua.LuaError;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Iterator;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
@@ -31,21 +31,21 @@ final class TableLibrary {
         library,
         "maxn",
         a ->
-            a.table(1).keys().stream()
+            a.table(1)
+                .keys()
                 .mapToDouble(key -> key instanceof Double n ? n : 0)
                 .reduce(0, Math::max));
     define(library, "insert", tables::insert);
     define(library, "remove", TableLibrary::remove);
     define(library, "concat", TableLibrary::concat);
     define(library, "sort", tables::sort);
-    define(library, "foreach", a -> tables.visit(a, a.table(1).keys()));
+    define(library, "foreach", a -> tables.visit(a, a.table(1).keys().iterator()));
     define(
         library,
         "foreachi",
         a ->
             tables.visit(
-                a,
-                IntStream.rangeClosed(1, a.table(1).length()).asDoubleStream().boxed().toList()));
+                a, IntStream.rangeClosed(1, a.table(1).length()).asDoubleStream().iterator()));
     return library;
   }
 
@@ -118,8 +118,9 @@ final class TableLibrary {
     return several();
   }
 
-  private Object visit(Given a, List<?> keys) {
-    for (Object key : keys) {
+  private Object visit(Given a, Iterator<?> keys) {
+    while (keys.hasNext()) {
+      Object key = keys.next();
       Object result = lua.apply(a.get(2), key, a.table(1).get(key));
       if (result != NIL) {
         return result;
