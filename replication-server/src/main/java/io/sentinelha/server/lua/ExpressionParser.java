@@ -33,12 +33,13 @@ final class ExpressionParser {
   /** As far as operators bind tighter than this. */
   private Expression above(int priority) {
     int level = parser.descend();
+    int chain = parser.beginChain();
     Expression left =
         in.is("not") || in.is("-") || in.is("#")
             ? Operators.unary(in.take().kind(), above(Operators.UNARY_PRIORITY), in.lastLine())
             : simple();
     while (Operators.priority(in.kind()) > priority) {
-      parser.descend();
+      parser.lengthenChain();
       boolean bindsRight = in.is("..") || in.is("^");
       String symbol = in.take().kind();
       left =
@@ -48,6 +49,7 @@ final class ExpressionParser {
               above(Operators.priority(symbol) - (bindsRight ? 1 : 0)),
               in.lastLine());
     }
+    parser.endChain(chain);
     parser.ascendTo(level);
     return left;
   }
@@ -101,9 +103,10 @@ final class ExpressionParser {
 
   Expression suffixed() {
     int level = parser.descend();
+    int chain = parser.beginChain();
     Expression result = in.is(Lexer.NAME) ? variable() : parenthesized();
     while (SUFFIXES.contains(in.kind())) {
-      parser.descend();
+      parser.lengthenChain();
       if (in.accept(".")) {
         result = field(result);
       } else if (in.is("[")) {
@@ -114,6 +117,7 @@ final class ExpressionParser {
         result = new Expression.Invocation(result, method, arguments(), line);
       }
     }
+    parser.endChain(chain);
     parser.ascendTo(level);
     return result;
   }

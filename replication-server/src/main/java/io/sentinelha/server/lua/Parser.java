@@ -11,6 +11,7 @@ final class Parser {
 
   private static final int MOST_LOCALS = 200;
   private static final int DEEPEST = 1_000;
+  private static final int DEEPEST_TREE = 20_000;
   private static final Set<String> BLOCK_ENDS = Set.of("end", "else", "elseif", "until", Lexer.END);
 
   private final Lexer in;
@@ -41,6 +42,28 @@ final class Parser {
     }
     scope.deepest = Math.max(scope.deepest, depth + 1);
     return depth++;
+  }
+
+  /**
+   * Begins a chain such as {@code a + b + c} or {@code a.b().c}, whose tree grows at its root.
+   *
+   * @return what {@link #endChain} wants
+   */
+  int beginChain() {
+    int before = scope.deepest;
+    scope.deepest = depth;
+    return before;
+  }
+
+  /** All that the chain has so far goes a level deeper. */
+  void lengthenChain() {
+    if (++scope.deepest > DEEPEST_TREE) {
+      throw in.error("chunk has too many syntax levels");
+    }
+  }
+
+  void endChain(int before) {
+    scope.deepest = Math.max(scope.deepest, before);
   }
 
   void ascendTo(int level) {
