@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,16 @@ final class LuaPattern {
   private static final int MOST_CAPTURES = 32;
   private static final int MOST_ITEMS = 5_000;
   private static final int POSITION = -1;
+
+  /** What a percent sign and each byte stand for. */
+  private static final List<BitSet> CLASSES =
+      IntStream.range(0, 256)
+          .mapToObj(
+              letter ->
+                  IntStream.range(0, 256)
+                      .filter(named((char) letter))
+                      .collect(BitSet::new, BitSet::set, BitSet::or))
+          .toList();
 
   /** The rest of a pattern: where its match from here on ends, or -1. */
   private interface Rest {
@@ -248,7 +259,7 @@ final class LuaPattern {
     do {
       char first = take(unclosed);
       if (first == '%') {
-        IntStream.range(0, 256).filter(named(take(unclosed))).forEach(members::set);
+        members.or(CLASSES.get(take(unclosed)));
       } else {
         char last = !pattern.startsWith("-]", read) && accept("-") ? take(unclosed) : first;
         members.set(first, Math.max(first, last + 1));

@@ -14,6 +14,8 @@ import io.sentinelha.server.lua.Values;
 /** The library {@code string}. Each character of a string is one byte. */
 final class StringLibrary {
 
+  private static final int SHORT_SEARCH = 32;
+
   private final Lua lua;
 
   private StringLibrary(Lua lua) {
@@ -93,7 +95,7 @@ final class StringLibrary {
     String pattern = a.text(2);
     int from = Math.max(0, Math.min(text.length(), position(text, a.integer(3, 1)) - 1));
     if (wantsPlace && (Values.isTrue(a.get(4)) || LuaPattern.isPlain(pattern))) {
-      int at = text.indexOf(pattern, from);
+      int at = indexOf(text, pattern, from);
       return at < 0 ? NIL : several(at + 1.0, (double) at + pattern.length());
     }
     LuaPattern match = new LuaPattern(lua, pattern, text, from);
@@ -103,6 +105,20 @@ final class StringLibrary {
     return wantsPlace
         ? Lua.prepend(match.start() + 1.0, Lua.prepend((double) match.end(), match.captures()))
         : match.results();
+  }
+
+  /** The runtime's search cannot be interrupted, and takes the product of both lengths at worst. */
+  private int indexOf(String text, String wanted, int from) {
+    if (wanted.length() <= SHORT_SEARCH) {
+      return text.indexOf(wanted, from);
+    }
+    String beginning = wanted.substring(0, SHORT_SEARCH);
+    int at = text.indexOf(beginning, from);
+    while (at >= 0 && !text.startsWith(wanted, at)) {
+      lua.step();
+      at = text.indexOf(beginning, at + 1);
+    }
+    return at;
   }
 
   private LuaFunction matches(Given a) {
