@@ -141,7 +141,7 @@ final class Lexer {
 
   private void skipBlanksAndComments() {
     while (true) {
-      if (peek(0) == ' ' || (peek(0) >= '\t' && peek(0) <= '\r')) {
+      if (NumberText.isBlank(peek(0))) {
         line += source.charAt(at++) == '\n' ? 1 : 0;
       } else if (source.startsWith("--", at)) {
         at += 2;

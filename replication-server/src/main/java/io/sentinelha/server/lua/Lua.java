@@ -23,8 +23,8 @@ public final class Lua {
   /**
    * A world without libraries.
    *
-   * @param watchdog called every few microseconds of work; what it throws ends the script, and only
-   *     a {@link LuaError} can be caught there
+   * @param watchdog called every 512 steps of a script; what it throws ends the script, and only a
+   *     {@link LuaError} can be caught there
    */
   public Lua(Runnable watchdog) {
     this.watchdog = watchdog;

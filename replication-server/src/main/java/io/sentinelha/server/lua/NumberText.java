@@ -20,7 +20,7 @@ public final class NumberText {
 
   /** Null if it is no number. */
   public static @Nullable Double parse(String spelled) {
-    String text = spelled.strip().toLowerCase(Locale.ROOT);
+    String text = withoutBlanks(spelled).toLowerCase(Locale.ROOT);
     if (DECIMAL.matcher(text).matches()) {
       return Double.valueOf(text);
     }
@@ -33,6 +33,23 @@ public final class NumberText {
       case "nan", "+nan", "-nan" -> Double.NaN;
       default -> null;
     };
+  }
+
+  private static String withoutBlanks(String text) {
+    int from = 0;
+    int to = text.length();
+    while (from < to && isBlank(text.charAt(from))) {
+      from++;
+    }
+    while (from < to && isBlank(text.charAt(to - 1))) {
+      to--;
+    }
+    return text.substring(from, to);
+  }
+
+  /** As C's isspace. */
+  public static boolean isBlank(int c) {
+    return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
   public static String of(double number) {

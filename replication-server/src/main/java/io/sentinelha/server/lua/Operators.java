@@ -63,7 +63,7 @@ final class Operators {
       case "*" -> of.arithmetic("__mul", (a, b) -> a * b);
       case "/" -> of.arithmetic("__div", (a, b) -> a / b);
       case "%" -> of.arithmetic("__mod", (a, b) -> a - Math.floor(a / b) * b);
-      default -> of.arithmetic("__pow", Math::pow);
+      default -> of.arithmetic("__pow", Values::power);
     };
   }
 
@@ -109,7 +109,7 @@ final class Operators {
       String action = metamethod.equals("__concat") ? "concatenate" : "perform arithmetic on";
       throw Lua.misuse(action, isLeftWrong ? a : b, (isLeftWrong ? left : right).name());
     }
-    return lua.apply(handler, a, b);
+    return lua.apply(handler, a, metamethod.equals("__unm") ? a : b);
   }
 
   private double length(Object value) {

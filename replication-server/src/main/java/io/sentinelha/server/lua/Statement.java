@@ -74,6 +74,7 @@ interface Statement {
       double first = bound(from.value(frame), "initial value");
       double limit = bound(to.value(frame), "limit");
       double step = bound(by.value(frame), "step");
+      first = first - step + step; // Lua begins a step before, and the rounding shows.
       Flow flow = Flow.NEXT;
       for (double i = first; flow == Flow.NEXT && (step > 0 ? i <= limit : i >= limit); i += step) {
         frame.lua.step();

@@ -90,4 +90,9 @@ public final class Values {
   public static Object[] several(Object... values) {
     return values;
   }
+
+  /** As in C, where Java has no number for a base of one and an endless exponent. */
+  public static double power(double base, double exponent) {
+    return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
+  }
 }

@@ -35,7 +35,7 @@ final class JsonReader {
       Pattern.compile("(?i)[+-]?(0x[\\da-f]+|\\d+(\\.\\d*)?(e[+-]?\\d+)?|inf(inity)?|nan)");
   private static final Pattern UNICODE =
       Pattern.compile(
-          "(?i)\\\\u(d[89ab][\\da-f]{2})\\\\u(d[c-f][\\da-f]{2})|\\\\u(?!d[89a-f])[\\da-f]{4}");
+          "\\\\u((?i)d[89ab][\\da-f]{2})\\\\u((?i)d[c-f][\\da-f]{2})|\\\\u(?i:(?!d[89a-f])[\\da-f]{4})");
 
   private final Lua lua;
   private final String text;

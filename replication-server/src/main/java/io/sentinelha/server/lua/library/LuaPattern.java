@@ -3,6 +3,7 @@ package io.sentinelha.server.lua.library;
 import io.sentinelha.server.lua.Heap;
 import io.sentinelha.server.lua.Lua;
 import io.sentinelha.server.lua.LuaError;
+import io.sentinelha.server.lua.NumberText;
 import io.sentinelha.server.lua.Values;
 import java.util.ArrayDeque;
 import java.util.BitSet;
@@ -122,8 +123,22 @@ final class LuaPattern {
     }
   }
 
+  /** As in Lua, a mistake counts only when matching gets to it. */
   private Rest rest() {
     require(++items < MOST_ITEMS, "pattern too complex");
+    try {
+      return itemAndRest();
+    } catch (LuaError mistake) {
+      if (items >= MOST_ITEMS) {
+        throw mistake;
+      }
+      return at -> {
+        throw new LuaError(mistake.getMessage());
+      };
+    }
+  }
+
+  private Rest itemAndRest() {
     if (read == pattern.length()) {
       return at -> at;
     }
@@ -278,7 +293,7 @@ final class LuaPattern {
       case 'd' -> Character::isDigit;
       case 'l' -> c -> c >= 'a' && c <= 'z';
       case 'p' -> c -> c > ' ' && c < 127 && !Character.isLetterOrDigit(c);
-      case 's' -> c -> c == ' ' || (c >= '\t' && c <= '\r');
+      case 's' -> NumberText::isBlank;
       case 'u' -> c -> c >= 'A' && c <= 'Z';
       case 'w' -> c -> c < 128 && Character.isLetterOrDigit(c);
       case 'x' -> HexFormat::isHexDigit;

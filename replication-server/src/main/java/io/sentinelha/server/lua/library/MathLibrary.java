@@ -4,6 +4,7 @@ import static io.sentinelha.server.lua.Values.several;
 import static io.sentinelha.server.lua.library.Given.define;
 
 import io.sentinelha.server.lua.LuaTable;
+import io.sentinelha.server.lua.Values;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
@@ -60,7 +61,7 @@ final class MathLibrary {
             "tanh",
             Math::tanh));
     define(math, "atan2", a -> Math.atan2(a.number(1), a.number(2)));
-    define(math, "pow", a -> Math.pow(a.number(1), a.number(2)));
+    define(math, "pow", a -> Values.power(a.number(1), a.number(2)));
     define(math, "fmod", a -> a.number(1) % a.number(2));
     define(math, "ldexp", a -> Math.scalb(a.number(1), a.integer(2)));
     define(math, "modf", a -> wholeAndFraction(a.number(1)));

@@ -83,12 +83,12 @@ final class TableLibrary {
     String separator = a.has(2) ? a.text(2) : "";
     int last = a.integer(4, table.length());
     StringBuilder all = new StringBuilder();
-    for (int i = a.integer(3, 1); i <= last; i++) {
-      String text = Values.text(table.at(i));
+    for (long i = a.integer(3, 1); i <= last; i++) {
+      String text = Values.text(table.at((int) i));
       if (text == null) {
         throw new LuaError(
             "invalid value ("
-                + Values.type(table.at(i))
+                + Values.type(table.at((int) i))
                 + ") at index "
                 + i
                 + " in table for 'concat'");
