@@ -1,5 +1,6 @@
 package io.sentinelha.bench;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.bench.server.FullSyncBench;
 import io.sentinelha.bench.server.MemoryBench;
 import io.sentinelha.bench.server.ReplicationBench;
@@ -40,7 +41,9 @@ final class Main {
   private Main() {}
 
   public static void main(String[] args) {
-    System.exit(
-        new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true).execute(args));
+    int status =
+        new CommandLine(new Main()).setCaseInsensitiveEnumValuesAllowed(true).execute(args);
+    RunFolders.end(status == 0);
+    System.exit(status);
   }
 }

@@ -3,7 +3,7 @@
  * by plain sockets. Figures are reported as medians and ratios of one run.
  *
  * <p>Must not know the supervisor's classes: it starts programs and speaks to them as anybody
- * could. The integration tests use its processes, ports and groups.
+ * could.
  */
 @NullMarked
 package io.sentinelha.bench;

@@ -1,10 +1,10 @@
 package io.sentinelha.bench.server;
 
 import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.bench.server.FullSyncRounds.Round;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class FullSyncBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("full-sync-bench");
+    Path folder = RunFolders.create("full-sync-bench");
     FullSyncRounds.Load load = new FullSyncRounds.Load(keys, value, rate, seconds);
     try (FullSyncRounds mine = FullSyncRounds.start(ServerKind.ours(ours), load, folder, out);
         FullSyncRounds redis = FullSyncRounds.start(ServerKind.redis(), load, folder, out)) {

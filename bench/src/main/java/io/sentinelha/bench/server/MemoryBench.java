@@ -1,9 +1,9 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -47,7 +47,7 @@ public final class MemoryBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    Path folder = Files.createTempDirectory("memory-bench");
+    Path folder = RunFolders.create("memory-bench");
     System.out.println("       fresh B/value  most MiB    writes/s  PING p99 ms  longest ms");
     Result ours = measure(ServerKind.ours(program), folder);
     print("ours", ours);

@@ -1,9 +1,9 @@
 package io.sentinelha.bench.server;
 
 import io.sentinelha.bench.figure.Figures;
+import io.sentinelha.bench.figure.RunFolders;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class ReplicationBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("replication-bench");
+    Path folder = RunFolders.create("replication-bench");
     try (ReplicatedServer mine = ReplicatedServer.start(ServerKind.ours(ours), replicas, folder);
         ReplicatedServer redis = ReplicatedServer.start(ServerKind.redis(), replicas, folder)) {
       measure(mine, redis);

@@ -1,12 +1,12 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class SaveBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("save-bench");
+    Path folder = RunFolders.create("save-bench");
     List<String> command = new ArrayList<>(List.of(ours.split(" ")));
     command.set(0, program(command.get(0)));
     List<Round> mine = measure("ours", command, folder.resolve("ours"));

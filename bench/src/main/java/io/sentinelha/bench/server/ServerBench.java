@@ -1,12 +1,12 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +71,7 @@ public final class ServerBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("server-bench");
+    Path folder = RunFolders.create("server-bench");
     try (ServerProcess ours = ours(folder);
         ServerProcess redis = redis(folder)) {
       portOfOurs = ours.port;

@@ -2,6 +2,7 @@ package io.sentinelha.bench.server;
 
 import io.sentinelha.bench.figure.Figures;
 import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,7 +40,7 @@ public final class UsersBench implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Path folder = Files.createTempDirectory("users-bench");
+    Path folder = RunFolders.create("users-bench");
     Path file = folder.resolve("users.acl");
     Files.write(file, IntStream.range(0, users).mapToObj(UsersBench::line).toList());
     List<Start> ours = new ArrayList<>();

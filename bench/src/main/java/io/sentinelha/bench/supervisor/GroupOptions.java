@@ -4,11 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.bench.figure.Measured;
 import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -131,7 +131,7 @@ final class GroupOptions {
   <R extends Measured> Map<Contender, List<R>> byTurns(
       PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
       throws IOException, InterruptedException {
-    Path folder = Files.createTempDirectory("group-bench");
+    Path folder = RunFolders.create("group-bench");
     Map<Contender, ProcessGroup> groups = new EnumMap<>(Contender.class);
     Map<Contender, List<R>> all = new EnumMap<>(Contender.class);
     try {

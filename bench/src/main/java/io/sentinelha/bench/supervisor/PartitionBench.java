@@ -3,6 +3,7 @@ package io.sentinelha.bench.supervisor;
 import io.sentinelha.bench.figure.Figures;
 import io.sentinelha.bench.figure.Measured;
 import io.sentinelha.bench.figure.Positive;
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.bench.supervisor.GroupOptions.Contender;
 import io.sentinelha.bench.supervisor.Network.Host;
 import io.sentinelha.group.Await;
@@ -10,7 +11,6 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -162,7 +162,7 @@ public final class PartitionBench implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--level lossless needs --servers bundled: no other holds replies");
     }
-    Path folder = Files.createTempDirectory("partition-bench");
+    Path folder = RunFolders.create("partition-bench");
     for (Contender contender : contenders) {
       Set<Level> all = contender == Contender.OURS ? levels : Set.of(Level.NONE);
       for (Level level : all) {

@@ -2,6 +2,7 @@ package io.sentinelha.bench.supervisor;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -86,7 +87,7 @@ public final class ScaleBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, ListenException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    Path folder = Files.createTempDirectory("scale-bench");
+    Path folder = RunFolders.create("scale-bench");
     boolean calm = true;
     int round = 0;
     try (FakePrimaries fakes = FakePrimaries.start(primaries)) {

@@ -1,0 +1,33 @@
+package io.sentinelha.bench.figure;
+
+import io.sentinelha.group.Scratch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Where the servers of a measurement keep their files and logs. */
+public final class RunFolders {
+
+  private static final List<Path> MADE = new CopyOnWriteArrayList<>();
+
+  private RunFolders() {}
+
+  public static Path create(String name) throws IOException {
+    Path folder = Files.createTempDirectory(name);
+    MADE.add(folder);
+    return folder;
+  }
+
+  /** After a measurement that went well they go; after another, their logs say why. */
+  public static void end(boolean wentWell) {
+    for (Path folder : MADE) {
+      if (wentWell) {
+        new Scratch(folder).close();
+      } else {
+        System.err.println("bench: the logs are in " + folder);
+      }
+    }
+  }
+}
