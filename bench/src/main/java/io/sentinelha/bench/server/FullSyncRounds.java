@@ -147,9 +147,11 @@ final class FullSyncRounds implements AutoCloseable {
   /** Nobody writes any more. */
   private String check(ReplicationLink replica) throws IOException {
     replica.awaitOffset(control.offset());
-    String there = replica.call("DBSIZE");
-    String here = control.call("DBSIZE");
-    return there.equals(here) ? here + " keys" : there + " KEYS OF " + here;
+    String digest = control.call("DEBUG", "DIGEST");
+    if (!digest.matches("\\p{XDigit}{40}") || !digest.equals(replica.call("DEBUG", "DIGEST"))) {
+      throw new IOException("the replica of " + kind.name() + " has other data than its master");
+    }
+    return control.call("DBSIZE") + " keys";
   }
 
   private void print(Round round, long kibBefore, int writes, String found) {

@@ -217,7 +217,10 @@ public final class SaveBench implements Callable<Integer> {
         RespClient client = await(twin.port)) {
       client.send("DEBUG", "DIGEST");
       String found = RespClient.text(client.receive(60_000));
-      return found.equals(digest) ? "equal" : "DIFFERS: " + found + " is not " + digest;
+      if (!found.equals(digest)) {
+        throw new IOException("the dump in " + folder + " differs from the data at its moment");
+      }
+      return "equal";
     }
   }
 

@@ -44,7 +44,7 @@ record ServerKind(String name, List<String> program) {
     int port = Ports.free(1).get(0);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("--port", Integer.toString(port), "--save", ""));
-    command.addAll(List.of("--repl-diskless-sync-delay", "0"));
+    command.addAll(List.of("--repl-diskless-sync-delay", "0", "--enable-debug-command", "yes"));
     command.addAll(List.of(directives));
     ServerProcess server =
         ServerProcess.start(command, folder.resolve(name + "-" + role), role, port);

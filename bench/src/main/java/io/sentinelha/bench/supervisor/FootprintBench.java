@@ -100,7 +100,9 @@ public final class FootprintBench implements Callable<Integer> {
     if (process.getInputStream().readAllBytes().length == 0) {
       throw new IOException(String.join(" ", command) + " gave no answer");
     }
-    process.waitFor();
+    if (process.waitFor() != 0) {
+      throw new IOException(String.join(" ", command) + " ended with " + process.exitValue());
+    }
     return System.nanoTime() - began;
   }
 
