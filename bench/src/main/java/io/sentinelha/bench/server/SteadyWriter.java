@@ -64,10 +64,14 @@ final class SteadyWriter implements AutoCloseable {
    * @param valueBytes at least 10
    */
   SteadyWriter(int port, int keys, int perSecond, int valueBytes) throws IOException {
+    long ticks = 1_000_000_000L / TICK_NANOS;
+    if (perSecond < ticks || perSecond % ticks != 0) {
+      throw new IOException("--rate must be a multiple of " + ticks + ": got " + perSecond);
+    }
     this.valueBytes = valueBytes;
     this.socket = new Socket(InetAddress.getLoopbackAddress(), port);
     this.keys = keys;
-    this.perTick = Math.max(1, (int) (perSecond * TICK_NANOS / 1_000_000_000L));
+    this.perTick = (int) (perSecond / ticks);
     this.times = new long[perSecond * LONGEST_RUN_SECONDS];
     socket.setTcpNoDelay(true);
     sender.setDaemon(true);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Measures what it costs to watch many healthy primaries, side by side with redis-sentinel. */
@@ -87,6 +88,10 @@ public final class ScaleBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, ListenException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
+    if (!List.of("ours", "redis", Contenders.RECORDED).containsAll(contenders)) {
+      throw new ParameterException(
+          spec.commandLine(), "--contender must be ours, redis or recorded: got " + contenders);
+    }
     Path folder = RunFolders.create("scale-bench");
     boolean calm = true;
     int round = 0;
