@@ -199,10 +199,11 @@ public final class FailoverBench implements Callable<Integer> {
   }
 
   private void summarize(PrintWriter out, Contender contender, List<Round> all) {
-    Figures write = Figures.of(all.stream().map(r -> r.firstWrite).toList());
+    List<Round> done = all.stream().filter(r -> r.firstWrite >= 0 && r.allTold >= 0).toList();
+    Figures write = Figures.of(done.stream().map(r -> r.firstWrite).toList());
     int downAfter = groups.downAfterMillis();
-    Figures over = Figures.of(all.stream().map(r -> r.firstWrite - downAfter).toList());
-    Figures told = Figures.of(all.stream().map(r -> r.allTold).toList());
+    Figures over = Figures.of(done.stream().map(r -> r.firstWrite - downAfter).toList());
+    Figures told = Figures.of(done.stream().map(r -> r.allTold).toList());
     List<Double> back = all.stream().map(r -> r.rejoined).filter(ms -> ms >= 0).toList();
     out.printf(
         "%n%s: %d rounds of %s, down-after %d ms, data nodes: %s%n",
@@ -212,7 +213,9 @@ public final class FailoverBench implements Callable<Integer> {
     out.println("  fault to all supervisors     " + told);
     out.println("  return to replica again      " + (back.isEmpty() ? "never" : Figures.of(back)));
     out.println("  never taken back             " + (all.size() - back.size()));
-    out.println("  acknowledged writes lost     " + all.stream().mapToLong(r -> r.lost).sum());
+    out.println(
+        "  acknowledged writes lost     " + all.stream().mapToLong(r -> Math.max(0, r.lost)).sum());
+    out.println("  rounds without an end        " + (all.size() - done.size()));
     out.flush();
   }
 }

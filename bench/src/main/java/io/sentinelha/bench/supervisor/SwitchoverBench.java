@@ -137,7 +137,9 @@ public final class SwitchoverBench implements Callable<Integer> {
     out.println("  longest pause of writes      " + Figures.of(moved, Round::pause));
     out.println("  the same before the order    " + Figures.of(all, Round::quiet));
     out.println("  order to last client moved   " + Figures.of(moved, Round::moved));
-    out.println("  order to former one follows  " + Figures.of(moved, Round::follows));
+    List<Round> followed = moved.stream().filter(r -> r.follows >= 0).toList();
+    out.println("  order to former one follows  " + Figures.of(followed, Round::follows));
+    out.println("  never followed               " + (moved.size() - followed.size()));
     out.printf(
         "  acknowledged writes lost     %d of %d%n",
         all.stream().mapToLong(Round::lost).sum(), all.stream().mapToLong(Round::written).sum());
