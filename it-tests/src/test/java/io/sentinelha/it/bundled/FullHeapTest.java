@@ -11,7 +11,9 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +57,9 @@ final class FullHeapTest {
 
   @Test
   void aResultThatOutgrowsTheHeapIsRefused(@TempDir Path folder) throws Exception {
-    String member = "x".repeat(10_000);
+    byte[] noise = new byte[7_500]; // A dump cannot compress it.
+    new SplittableRandom(1).nextBytes(noise);
+    String member = Base64.getEncoder().encodeToString(noise);
     int port = Ports.free(1).get(0);
     try (ServerProcess server = start(folder, port, "no")) {
       Await.ready(port);
@@ -83,6 +87,7 @@ final class FullHeapTest {
                 "SRANDMEMBER set 7999",
                 "SPOP set 7999",
                 "LCS none long LEN",
+                "DUMP set",
                 "COPY set result")) {
           assertThat(ask(client, request.split(" "))).as(request).startsWith("OOM");
         }
@@ -123,6 +128,50 @@ final class FullHeapTest {
         assertThat(entries).isGreaterThan(15_000);
       }
     }
+  }
+
+  @Test
+  void aSmallPayloadThatUnpacksToMoreThanTheHeapIsRefused(@TempDir Path folder) throws Exception {
+    List<String> replies =
+        afterScripts(
+            folder,
+            "redis.call('setrange', 'k', 3e7, 'x') redis.call('set', 'p', redis.call('dump', 'k'))"
+                + " return redis.call('del', 'k')",
+            "local p = redis.call('get', 'p') for i = 1, 20 do redis.call('restore', i, 0, p) end",
+            "return redis.call('strlen', 1)");
+
+    assertThat(replies.get(1)).startsWith("OOM");
+    assertThat(replies.get(2)).isEqualTo("30000001");
+  }
+
+  @Test
+  void aFullStreamIsReadOnlyAsFastAsItIsAcknowledged(@TempDir Path folder) throws Exception {
+    String fill = "for i = 1, 2000 do redis.call('xadd', 's', '*', 'f', ARGV[1]) end return 'OK'";
+    String[] some = "XREADGROUP GROUP g c COUNT 1000 STREAMS s >".split(" ");
+    int port = Ports.free(1).get(0);
+    try (ServerProcess server = start(folder, port, "no")) {
+      Await.ready(port);
+      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+        ask(client, "XGROUP", "CREATE", "s", "g", "0", "MKSTREAM");
+        while (ask(client, "EVAL", fill, "0", "v".repeat(400)).equals("OK")) {}
+        assertThat(ask(client, "XREADGROUP", "GROUP", "g", "c", "STREAMS", "s", ">"))
+            .startsWith("OOM");
+
+        int batches = 0;
+        while (delivers(client, some)) {
+          batches++;
+        }
+
+        assertThat(ask(client, some)).startsWith("OOM");
+        assertThat(ask(client, "XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
+        assertThat(delivers(client, some)).isTrue();
+      }
+    }
+  }
+
+  private static boolean delivers(RespClient client, String... words) throws IOException {
+    client.send(words);
+    return !RespClient.elements(client.receive(Bundled.PATIENCE_MILLIS)).isEmpty();
   }
 
   @Test

@@ -160,9 +160,12 @@ public final class Eviction {
     }
   }
 
-  /** Refuses the rest of a script that has gone well beyond what the data may take. */
-  public void requireReserve() {
-    if (memory.used() > heapBytes + heapBytes / 16) {
+  /**
+   * Refuses what would go well beyond what the data may take with so many bytes more: the rest of a
+   * script, or a consumer that reads a full stream and acknowledges nothing.
+   */
+  public void requireReserve(long bytes) {
+    if (memory.used() + bytes > heapBytes + heapBytes / 16) {
       throw HEAP_FULL;
     }
   }

@@ -7,6 +7,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.keyspace.NotificationClass;
@@ -146,7 +147,10 @@ public final class MigrateCommand {
       List<byte[]> words =
           new ArrayList<>(
               List.of(
-                  word("RESTORE"), Items.key(item), Numbers.text(ttl), DumpPayload.of(item, true)));
+                  word("RESTORE"),
+                  Items.key(item),
+                  Numbers.text(ttl),
+                  DumpPayload.of(item, true, new Growth(call)::reached)));
       if (replaces) {
         words.add(word("REPLACE"));
       }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +22,23 @@ public final class DumpPayload {
 
   private DumpPayload() {}
 
-  /** The value of an item. */
-  public static byte[] of(Object item, boolean compresses) {
+  /**
+   * The value of an item.
+   *
+   * @param needs is told how much of the heap the next step takes, and may throw
+   */
+  public static byte[] of(Object item, boolean compresses, LongConsumer needs) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    RdbOutput out = RdbOutput.small(bytes::write, compresses);
+    RdbOutput.Sink sink =
+        (more, from, length) -> {
+          needs.accept(2 * ((long) bytes.size() + length)); // It doubles, and is copied in the end.
+          bytes.write(more, from, length);
+        };
+    RdbOutput out = RdbOutput.small(sink, compresses);
     try {
       if (Items.isString(item)) {
         Slice text = Items.text(item);
+        needs.accept(text.length());
         out.u8(Types.STRING);
         out.string(text.array(), text.start(), text.length());
       } else {
@@ -102,12 +113,16 @@ public final class DumpPayload {
   /**
    * The item that a payload makes, under a key.
    *
+   * @param unpacks is told the length of each compressed string beforehand, and may throw
    * @return null if it is a value without elements
    * @throws RdbException if it is damaged
    */
   public static @Nullable Object item(
-      Slice payload, Slice key, long expireAt, Forms forms, Limits limits) throws IOException {
-    RdbInput in = RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, limits);
+      Slice payload, Slice key, long expireAt, Forms forms, LongConsumer unpacks)
+      throws IOException {
+    RdbInput in =
+        RdbInput.of(payload.array(), payload.start(), payload.length() - FOOTER, Limits.DEFAULT);
+    in.beforeUnpacking(unpacks);
     int type = in.u8();
     Object item;
     if (type == Types.STRING) {

@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 
 /**
  * Reads the numbers and strings of a dump, counts and checks. Memory for a string is taken as its
@@ -44,6 +45,8 @@ public final class RdbInput {
   /** Up to where in the buffer the checksum goes. */
   private int summed;
 
+  private LongConsumer unpacks = length -> {};
+
   private RdbInput(InputStream in, byte[] buffer, int at, int end, long size, Limits limits) {
     this.in = in;
     this.buffer = buffer;
@@ -67,6 +70,11 @@ public final class RdbInput {
   /** Reads a part of an array. */
   public static RdbInput of(byte[] bytes, int from, int length, Limits limits) {
     return new RdbInput(InputStream.nullInputStream(), bytes, from, from + length, length, limits);
+  }
+
+  /** Has somebody told the length of each compressed string before memory is taken for it. */
+  void beforeUnpacking(LongConsumer told) {
+    unpacks = told;
   }
 
   /** How many bytes were read. */
@@ -292,6 +300,7 @@ public final class RdbInput {
     if (plain > (long) Lzf.MAX_RATIO * packed + MAX_SLACK) {
       throw corrupt(plain + " bytes cannot have been packed into " + packed);
     }
+    unpacks.accept(plain);
     return plain;
   }
 

@@ -132,7 +132,7 @@ final class ScriptRun {
   /** An error in the middle of a script is better than the end of the process. */
   private void checkHeap(Command command) {
     if (command.has(CommandFlag.DENYOOM)) {
-      engine.eviction().requireReserve();
+      engine.eviction().requireReserve(0);
     }
     boolean adds = command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
     if (adds && !HeapRoom.OF_PROCESS.carries(engine.propagator().pendingBytes() - pendingBefore)) {

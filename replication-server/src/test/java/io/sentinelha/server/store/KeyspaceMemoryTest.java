@@ -123,7 +123,8 @@ final class KeyspaceMemoryTest {
       keys.settleAll();
       Entry after = (Entry) Objects.requireNonNull(find(1));
       assertThat(after.value()).isNotSameAs(value);
-      assertThat(DumpPayload.of(after, false)).isEqualTo(DumpPayload.of(before, false));
+      assertThat(DumpPayload.of(after, false, bytes -> {}))
+          .isEqualTo(DumpPayload.of(before, false, bytes -> {}));
       assertThat(after.expireAt()).isEqualTo(77);
       assertThat(Items.access(after)).isEqualTo(0xabcdef);
       assertThat(keys.bytes()).isEqualTo(Items.memory(before));

@@ -8,11 +8,11 @@ import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.server.command.base.Expiry;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.rdb.DumpPayload;
-import io.sentinelha.server.rdb.Limits;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class DumpCommands implements CommandFamily {
     }
     Setting compression = call.engine().settings().find("rdbcompression");
     boolean compresses = !(compression instanceof BoolSetting yes) || yes.value();
-    call.reply().bulk(DumpPayload.of(item, compresses));
+    call.reply().bulk(DumpPayload.of(item, compresses, new Growth(call)::reached));
   }
 
   private static void restore(Call call) {
@@ -108,7 +108,11 @@ public final class DumpCommands implements CommandFamily {
     try {
       item =
           DumpPayload.item(
-              args.slice(3), args.slice(1), expireAt, call.engine().forms(), Limits.DEFAULT);
+              args.slice(3),
+              args.slice(1),
+              expireAt,
+              call.engine().forms(),
+              new Growth(call)::keeps);
     } catch (IOException e) {
       log.debug("RESTORE: {}", e.getMessage());
     }

@@ -3,6 +3,7 @@ package io.sentinelha.server.command.key;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.command.Help;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.rdb.DumpPayload;
@@ -131,7 +132,7 @@ final class ObjectCommands {
                 "Value at:0x0 refcount:%d encoding:%s serializedlength:%d lru:%d lru_seconds_idle:%d",
                 isShared(item) ? SHARED : 1,
                 encoding(item),
-                DumpPayload.of(item, true).length - DUMP_FRAME,
+                DumpPayload.of(item, true, new Growth(call)::reached).length - DUMP_FRAME,
                 access,
                 Math.max(0, call.engine().accessClock().idleSeconds(access, call.now()))));
   }

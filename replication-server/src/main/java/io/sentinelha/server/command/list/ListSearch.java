@@ -3,6 +3,7 @@ package io.sentinelha.server.command.list;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.store.collection.ListValue;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class ListSearch {
     }
     ListValue list = call.read(1, ListValue.class);
     List<Long> found =
-        list == null ? List.of() : search(list, args, rank, count < 0 ? 1 : count, most);
+        list == null ? List.of() : search(call, list, rank, count < 0 ? 1 : count, most);
     if (count >= 0) {
       call.reply().array(found.size());
       found.forEach(call.reply()::integer);
@@ -53,10 +54,12 @@ final class ListSearch {
     }
   }
 
-  private static List<Long> search(ListValue list, Args args, long rank, long count, long most) {
+  private static List<Long> search(Call call, ListValue list, long rank, long count, long most) {
     boolean backwards = rank < 0;
     long size = list.size();
     long skip = rank == Long.MIN_VALUE ? 0 : Math.abs(rank) - 1; // Redis overflows there.
+    Args args = call.args();
+    Growth growth = new Growth(call);
     List<Long> found = new ArrayList<>();
     ListValue.Cursor cursor = list.cursor(backwards ? size - 1 : 0, backwards);
     for (long i = 0; (most == 0 || i < most) && cursor.next(); i++) {
@@ -65,6 +68,7 @@ final class ListSearch {
           skip--;
           continue;
         }
+        growth.keeps(0);
         found.add(backwards ? size - 1 - i : i);
         if (found.size() == count) {
           break;

@@ -7,6 +7,8 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.resp.server.loop.HeapRoom;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
@@ -27,6 +29,12 @@ final class StreamRead {
 
   /** What a client that has waited gets at most, if it did not say how much it wants. */
   private static final long AFTER_WAIT = 1_000;
+
+  /** So many entries are not counted beforehand. */
+  private static final long FEW = 100;
+
+  /** The XCLAIM that stands for a delivery in the stream of writes, without the names. */
+  private static final long CLAIM_BYTES = 200;
 
   private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
 
@@ -243,7 +251,34 @@ final class StreamRead {
 
   // --- The answer ---
 
+  /** Before anything is told: each entry that is delivered is noted, and goes to the replicas. */
+  private void requireRoom(List<Part> parts) {
+    long entries = 0;
+    long bytes = 0;
+    for (Part part : parts) {
+      StreamValue stream = part.history() ? null : call.write(part.key(), StreamValue.class);
+      if (stream != null) {
+        long count =
+            limit() <= FEW
+                ? limit()
+                : stream.count(part.after().next(), StreamId.MAX, false, limit());
+        long names = (long) args.length(part.key()) + args.length(group) + args.length(group + 1);
+        entries += count;
+        bytes += count * (CLAIM_BYTES + names);
+      }
+    }
+    if (entries > 0) {
+      call.engine().eviction().requireReserve(entries * ConsumerGroup.PENDING_BYTES);
+    }
+    if (!HeapRoom.OF_PROCESS.carries(bytes)) {
+      throw CommandError.TOO_MUCH_AT_ONCE;
+    }
+  }
+
   private void answer(List<Part> parts) {
+    if (grouped && !noAck && !LinkRole.repeats(call.client())) {
+      requireRoom(parts);
+    }
     Reply reply = call.reply();
     if (reply.isResp3()) {
       reply.map(parts.size());

@@ -28,7 +28,7 @@ public final class ConsumerGroup {
               b.start() + b.length());
 
   /** About, per entry, with its places in two tables. */
-  private static final int PENDING_BYTES = 112;
+  public static final int PENDING_BYTES = 112;
 
   private static final int CONSUMER_BYTES = 200;
 
