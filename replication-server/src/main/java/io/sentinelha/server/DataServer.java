@@ -106,9 +106,15 @@ public final class DataServer implements AutoCloseable {
       if (!unheeded.isEmpty()) {
         log.info("Taken, and without effect here: {}", String.join(", ", unheeded));
       }
-      engine.onEnd(end);
       open(engine);
       NetServer net = new NetServer(group, engine, sockets, lookAhead());
+      engine.onEnd(
+          status -> {
+            if (status == 0) { // Who ordered the end takes its closed connection for the sign.
+              net.stopListening();
+            }
+            end.accept(status);
+          });
       DataServer server =
           new DataServer(group, net, engine, process, replication, persistence, helpers);
       boolean mustLoad = open(persistence);

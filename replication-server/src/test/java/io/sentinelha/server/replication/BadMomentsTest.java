@@ -28,6 +28,8 @@ final class BadMomentsTest {
                 status::complete);
         RawClient reader = new RawClient(server.listen());
         RawClient writer = new RawClient(server.port())) {
+      reader.call("PING"); // Who has not been accepted by the end is turned away.
+      writer.call("PING");
       server.requestEnd();
       status.get(40, TimeUnit.SECONDS);
       writer.send("SET", "a", "1");

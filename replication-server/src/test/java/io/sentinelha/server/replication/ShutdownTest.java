@@ -1,8 +1,11 @@
 package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.RawClient;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +49,16 @@ final class ShutdownTest {
       server.client.send("SHUTDOWN", "NOSAVE", "NOW");
       TestServer.eventually(() -> server.ended == 0);
       assertThat(replica).isNotNull();
+    }
+  }
+
+  @Test
+  void thePortIsFreeWhenTheCallersConnectionEnds() throws Exception {
+    try (Node server = Node.ours(folder)) {
+      assertThatThrownBy(() -> server.line("SHUTDOWN NOSAVE")).isInstanceOf(IOException.class);
+
+      assertThatThrownBy(() -> new RawClient(server.port()).close())
+          .isInstanceOf(ConnectException.class);
     }
   }
 

@@ -306,6 +306,13 @@ public final class NetServer {
     }
   }
 
+  /** Gives the ports free; on the loop that happens at once. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Who must know that it is done calls close.
+  public void stopListening() {
+    listeners.forEach(Channel::close);
+    tlsListeners.forEach(Channel::close);
+  }
+
   /** Accepts nothing more and closes all connections, after what is pending has left. */
   public void close() {
     isClosing = true;
