@@ -144,7 +144,9 @@ public final class DataServer implements AutoCloseable {
     try {
       return persistence.open();
     } catch (IOException e) {
-      throw ConfigException.of("the data cannot be loaded: " + e);
+      // The messages of its subclasses are a file's name and no more.
+      Object why = e.getClass() == IOException.class ? e.getMessage() : e;
+      throw ConfigException.of("the data cannot be loaded: " + why);
     }
   }
 
