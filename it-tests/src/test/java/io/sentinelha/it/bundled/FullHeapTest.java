@@ -185,14 +185,19 @@ final class FullHeapTest {
             "return cmsgpack.unpack(string.char(221, 255, 255, 255, 255):rep(20000))",
             "local s, t = ('x'):rep(1e6), {}"
                 + " for i = 1, 400 do t[i] = select(2, pcall(function() error(s) end)) end"
-                + " return t[400]:sub(1, 17)",
-            "local f, t = loadstring('return {' .. ('1,'):rep(2e5) .. '}'), {}"
-                + " for i = 1, 1000 do t[i] = f() end");
+                + " return t[400]:sub(1, 17)");
 
     assertThat(replies.get(0)).isEqualTo("8000000");
     assertThat(replies.get(1)).contains("excessive nesting");
     assertThat(replies.get(2)).contains("nested too deeply");
-    assertThat(replies.subList(3, 5)).allMatch(reply -> reply.contains("not enough memory"));
+    assertThat(replies.get(3)).contains("not enough memory");
+    assertThat(
+            afterScripts(
+                    folder,
+                    "local f, t = loadstring('return {' .. ('1,'):rep(2e5) .. '}'), {}"
+                        + " for i = 1, 1000 do t[i] = f() end")
+                .get(0))
+        .contains("not enough memory");
   }
 
   /** What each script replies. */
