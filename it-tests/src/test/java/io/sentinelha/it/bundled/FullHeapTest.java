@@ -163,6 +163,10 @@ final class FullHeapTest {
         }
 
         assertThat(ask(client, some)).startsWith("OOM");
+        assertThat(ask(client, "XREADGROUP GROUP g c STREAMS s 0".split(" "))).startsWith("OOM");
+        assertThat(delivers(client, "XREADGROUP GROUP g c COUNT 1000 STREAMS s 0".split(" ")))
+            .isTrue();
+        assertThat(ask(client, "XAUTOCLAIM s g d 0 0 COUNT 1000000".split(" "))).startsWith("OOM");
         assertThat(ask(client, "XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
         assertThat(delivers(client, some)).isTrue();
       }

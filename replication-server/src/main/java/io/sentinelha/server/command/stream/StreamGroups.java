@@ -8,6 +8,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.Help;
+import io.sentinelha.resp.server.loop.HeapRoom;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -20,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** XGROUP, XACK, and what all commands about groups share. */
 final class StreamGroups {
+
+  /** An XCLAIM in the stream of writes, without the names. */
+  private static final long CLAIM_BYTES = 160;
 
   private static final byte[] XCLAIM = ascii("XCLAIM");
   private static final byte[] XGROUP = ascii("XGROUP");
@@ -284,5 +288,12 @@ final class StreamGroups {
 
   private static byte[] ascii(String text) {
     return text.getBytes(ISO_8859_1);
+  }
+
+  /** Refuses a command whose claims, as they go to files and replicas, the heap cannot carry. */
+  static void requireRoomForClaims(Call call, long count) {
+    if (!HeapRoom.OF_PROCESS.carries(count * (CLAIM_BYTES + call.args().size()))) {
+      throw CommandError.TOO_MUCH_AT_ONCE;
+    }
   }
 }

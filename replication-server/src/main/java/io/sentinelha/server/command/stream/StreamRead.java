@@ -8,11 +8,12 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.resp.server.loop.HeapRoom;
+import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.ValueType;
+import io.sentinelha.server.store.stream.Consumer;
 import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
@@ -32,9 +33,6 @@ final class StreamRead {
 
   /** So many entries are not counted beforehand. */
   private static final long FEW = 100;
-
-  /** The XCLAIM that stands for a delivery in the stream of writes, without the names. */
-  private static final long CLAIM_BYTES = 200;
 
   private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
 
@@ -252,32 +250,29 @@ final class StreamRead {
   // --- The answer ---
 
   /** Before anything is told: each entry that is delivered is noted, and goes to the replicas. */
-  private void requireRoom(List<Part> parts) {
-    long entries = 0;
-    long bytes = 0;
-    for (Part part : parts) {
-      StreamValue stream = part.history() ? null : call.write(part.key(), StreamValue.class);
-      if (stream != null) {
-        long count =
-            limit() <= FEW
-                ? limit()
-                : stream.count(part.after().next(), StreamId.MAX, false, limit());
-        long names = (long) args.length(part.key()) + args.length(group) + args.length(group + 1);
-        entries += count;
-        bytes += count * (CLAIM_BYTES + names);
-      }
+  private void requireRoom(Part part) {
+    StreamValue stream = call.write(part.key(), StreamValue.class);
+    ConsumerGroup members = stream == null ? null : stream.group(groupName());
+    if (stream == null || members == null) {
+      return;
     }
-    if (entries > 0) {
-      call.engine().eviction().requireReserve(entries * ConsumerGroup.PENDING_BYTES);
-    }
-    if (!HeapRoom.OF_PROCESS.carries(bytes)) {
-      throw CommandError.TOO_MUCH_AT_ONCE;
+    if (part.history()) {
+      Consumer known = members.consumer(consumer());
+      long count = known == null ? 0 : Math.min(limit(), known.pendingCount());
+      Growth.require(call, count * ConsumerGroup.PENDING_BYTES);
+    } else if (!noAck) {
+      long count =
+          limit() <= FEW
+              ? limit()
+              : stream.count(part.after().next(), StreamId.MAX, false, limit());
+      call.engine().eviction().requireReserve(count * ConsumerGroup.PENDING_BYTES);
+      StreamGroups.requireRoomForClaims(call, count);
     }
   }
 
   private void answer(List<Part> parts) {
-    if (grouped && !noAck && !LinkRole.repeats(call.client())) {
-      requireRoom(parts);
+    if (grouped && !LinkRole.repeats(call.client())) {
+      parts.forEach(this::requireRoom);
     }
     Reply reply = call.reply();
     if (reply.isResp3()) {
