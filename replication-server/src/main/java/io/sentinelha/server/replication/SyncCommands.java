@@ -14,6 +14,7 @@ import io.sentinelha.server.replication.master.Replica;
 import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.replica.Failover;
+import io.sentinelha.server.replication.replica.Fetch;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.replica.Upstream;
 import io.sentinelha.server.replication.stream.History;
@@ -134,6 +135,8 @@ final class SyncCommands {
       announced.knowsPsync2 |= args.is(at + 1, "psync2");
     } else if (args.is(at, "rdb-only")) {
       announced.snapshotOnly = number(args, at + 1, 1) == 1;
+    } else if (args.is(at, Fetch.OPTION)) {
+      announced.fencedIn = number(args, at + 1, Long.MAX_VALUE);
     } else if (!args.is(at, "version")) { // Newer replicas tell it; nothing here depends on it.
       throw CommandError.latin("ERR Unrecognized REPLCONF option: " + args.printed(at));
     }
@@ -208,13 +211,30 @@ final class SyncCommands {
     if (failover.isActive()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while failing over");
     }
-    if (engine.isReplica() && !upstream.isLinkUp()) {
+    if (announcement(call.client()).fencedIn != 0) {
+      checkFetch(call);
+    } else if (engine.isReplica() && !upstream.isLinkUp()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     // What is in the reply buffer was said before, so it goes before what we hand over ourselves.
     call.reply().drain();
     log.info("Replica {} asks for synchronization", call.client().transport().remote());
     return true;
+  }
+
+  /**
+   * Another fenced replica wants the end of the stream. A full sync may replace its data, so we
+   * must have all of them, and nobody else may have said since what is to become of ours.
+   */
+  private void checkFetch(Call call) {
+    Args args = call.args();
+    long epoch = announcement(call.client()).fencedIn;
+    if (!upstream.fencing().isUp() || upstream.fencing().epoch() != epoch) {
+      throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
+    }
+    if (args.count() < 3 || !upstream.isExact() || !history.has(args.text(1), args.number(2) - 1)) {
+      throw CommandError.of("NOMASTERLINK This server does not have all that the caller has");
+    }
   }
 
   /** Our master hands its part over to us. */

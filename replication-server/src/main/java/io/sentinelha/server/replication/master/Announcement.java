@@ -16,5 +16,8 @@ public final class Announcement {
   /** It wants the snapshot and nothing of what follows. */
   public boolean snapshotOnly;
 
+  /** In which it is fenced, if it asks for the end of the stream; else 0. */
+  public long fencedIn;
+
   public Announcement() {}
 }

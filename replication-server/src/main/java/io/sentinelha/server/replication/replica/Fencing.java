@@ -48,7 +48,7 @@ public final class Fencing {
   }
 
   /** The highest epoch of a fence so far; 0 if there was none. */
-  long epoch() {
+  public long epoch() {
     return fence.epoch();
   }
 

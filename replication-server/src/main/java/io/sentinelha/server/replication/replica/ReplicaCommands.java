@@ -46,6 +46,7 @@ final class ReplicaCommands {
     registry
         .table(ReplicaCommands.class, "replica.txt")
         .on("replication|fence", this::fence)
+        .on("replication|fetch", this::fetch)
         .on("replication|unfence", this::unfence)
         .on("replication|help", ReplicaCommands::help);
   }
@@ -85,12 +86,7 @@ final class ReplicaCommands {
       call.reply().ok();
       return;
     }
-    CommandError refusal = CommandError.of("ERR Invalid master port");
-    long port = args.number(2, refusal);
-    if (port < 0 || port > 65_535) {
-      throw refusal;
-    }
-    Master master = new Master(args.text(1), (int) port);
+    Master master = address(args, 1);
     boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
     if (sameAsNow && !upstream.fencing().isUp() && !refuses) {
@@ -107,6 +103,15 @@ final class ReplicaCommands {
         master.port(),
         call.client().transport().remote());
     call.reply().ok();
+  }
+
+  private static Master address(Args args, int at) {
+    CommandError refusal = CommandError.of("ERR Invalid master port");
+    long port = args.number(at + 1, refusal);
+    if (port < 0 || port > 65_535) {
+      throw refusal;
+    }
+    return new Master(args.text(at), (int) port);
   }
 
   private long epochOf(Call call) {
@@ -158,11 +163,31 @@ final class ReplicaCommands {
     call.reply().array(3).bulk(history.id()).integer(history.offset()).integer(epoch);
   }
 
+  /** REPLICATION FETCH epoch host port offset. */
+  private void fetch(Call call) {
+    long epoch = epochOf(call);
+    Master source = address(call.args(), 3);
+    long offset = call.args().number(5);
+    if (epoch < upstream.fencing().epoch()) {
+      throw stale(epoch);
+    }
+    if (!upstream.fencing().isUp() || epoch != upstream.fencing().epoch()) {
+      throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
+    }
+    if (!upstream.fetch().isPossible()) {
+      throw CommandError.of("ERR this replica does not know exactly where its data end");
+    }
+    upstream.fetch().begin(source, offset);
+    call.reply().ok();
+  }
+
   private static void help(Call call) {
     String[] lines = {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "FENCE <epoch>",
       "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
+      "FETCH <epoch> <host> <port> <offset>",
+      "    Get the stream up to <offset> from another replica that is fenced in the same epoch.",
       "UNFENCE <epoch>",
       "    Follow the former master again, unless a fence of a later epoch is up.",
       "HELP",

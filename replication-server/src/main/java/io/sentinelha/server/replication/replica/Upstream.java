@@ -37,6 +37,7 @@ public final class Upstream implements MasterLinkOwner {
   private final MissedCommand missedCommand;
   private final Standing standing;
   private final Fencing fencing;
+  private final Fetch fetch;
   private final Retries retries;
   private final ReplicaCommands commands;
   private @Nullable Dialer dialer;
@@ -61,6 +62,7 @@ public final class Upstream implements MasterLinkOwner {
     this.missedCommand = new MissedCommand(engine);
     this.retries = new Retries(engine);
     this.fencing = new Fencing(parts.persistence());
+    this.fetch = new Fetch(this, parts, standing, engine);
     this.commands = new ReplicaCommands(parts, this);
     this.failover = new Failover(engine, parts.history(), parts.replicas(), this);
   }
@@ -127,6 +129,10 @@ public final class Upstream implements MasterLinkOwner {
     return fencing;
   }
 
+  Fetch fetch() {
+    return fetch;
+  }
+
   EmptyMasters emptyMasters() {
     return emptyMasters;
   }
@@ -146,7 +152,7 @@ public final class Upstream implements MasterLinkOwner {
 
   /** The database that the stream of the master is in; for dumps. */
   public int database() {
-    MasterLink current = link;
+    MasterLink current = link != null ? link : fetch.link();
     return current != null && current.isUp() ? current.database() : standing.database();
   }
 
@@ -248,12 +254,14 @@ public final class Upstream implements MasterLinkOwner {
 
   /** Goes on with the master that was followed before the fence. */
   void unfence() {
+    drop();
     fencing.lift();
     retries.reset();
     connectSoon();
   }
 
   private void drop() {
+    fetch.end();
     MasterLink current = link;
     if (current != null) {
       current.end();
@@ -272,8 +280,10 @@ public final class Upstream implements MasterLinkOwner {
     } else if (retries.isDue()) {
       connect();
     }
+    fetch.tick();
     if (engine.now() - lastSecondMillis >= Retries.SECOND) {
       lastSecondMillis = engine.now();
+      fetch.everySecond();
       MasterLink still = link;
       if (still != null) {
         still.everySecond();
@@ -288,9 +298,8 @@ public final class Upstream implements MasterLinkOwner {
 
   private void connect() {
     Master master = replicaOf.master();
-    Dialer means = dialer;
     if (master == null
-        || means == null
+        || dialer == null
         || link != null
         || fencing.isUp()
         || engine.keys().isLoading()
@@ -299,11 +308,19 @@ public final class Upstream implements MasterLinkOwner {
     }
     retries.began();
     log.info("Connecting to MASTER {}:{}", master.host(), master.port());
-    boolean asksToTakeOver = handsOver && standing.mayGoOn();
+    link = dial(master, this, handsOver && standing.mayGoOn());
+    log.info("MASTER <-> REPLICA sync started");
+  }
+
+  /** Asks a server for its stream from where our data end; null when this server is ending. */
+  @Nullable MasterLink dial(Master master, MasterLinkOwner owner, boolean asksToTakeOver) {
+    Dialer means = dialer;
+    if (means == null) {
+      return null;
+    }
     MasterLink next =
         new MasterLink(
-            engine, parts.history(), parts.stream(), this, standing.id(), asksToTakeOver);
-    link = next;
+            engine, parts.history(), parts.stream(), owner, standing.id(), asksToTakeOver);
     Dialer.Route route =
         new Dialer.Route(
             master.host(),
@@ -311,7 +328,7 @@ public final class Upstream implements MasterLinkOwner {
             parts.settings().tls.value(),
             parts.settings().sourceAddress.value());
     next.open(means.dial(route, next));
-    log.info("MASTER <-> REPLICA sync started");
+    return next;
   }
 
   // --- What comes of the link ---
@@ -322,7 +339,7 @@ public final class Upstream implements MasterLinkOwner {
     lostWrites.tell(handshake, standing, parts.history());
   }
 
-  private int ownPort() {
+  int ownPort() {
     Setting tlsPort = parts.settings().tls.value() ? engine.settings().find("tls-port") : null;
     return tlsPort == null ? engine.port() : Integer.parseInt(tlsPort.get());
   }

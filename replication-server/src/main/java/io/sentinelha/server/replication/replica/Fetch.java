@@ -1,0 +1,137 @@
+package io.sentinelha.server.replication.replica;
+
+import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.persist.load.SideLoad;
+import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
+import io.sentinelha.server.replication.replica.ReplicaOf.Master;
+import io.sentinelha.server.replication.wire.IncomingDump;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets the end of the stream from another fenced replica, which has more of it and may not be
+ * promoted. Our fence stays up meanwhile, so the old master gets no confirmation from here.
+ *
+ * @see "docs/server.md, Fences"
+ */
+public final class Fetch implements MasterLinkOwner {
+
+  /** The option of REPLCONF by which the other replica is told the epoch. */
+  public static final String OPTION = "fenced";
+
+  private static final Logger log = LoggerFactory.getLogger(Fetch.class);
+
+  private final Upstream upstream;
+  private final OwnParts parts;
+  private final Standing standing;
+  private final Engine engine;
+  private @Nullable MasterLink link;
+  private String source = "";
+  private long wanted;
+  private long notBeforeMillis;
+
+  Fetch(Upstream upstream, OwnParts parts, Standing standing, Engine engine) {
+    this.upstream = upstream;
+    this.parts = parts;
+    this.standing = standing;
+    this.engine = engine;
+  }
+
+  /** Whether it is known exactly where our data end, so that more can be put behind them. */
+  boolean isPossible() {
+    return standing.mayGoOn() && upstream.isExact();
+  }
+
+  /** Begins unless it is under way, or has failed just now: the order is repeated until done. */
+  void begin(Master from, long offset) {
+    String name = from.host() + ":" + from.port();
+    if (!name.equals(source)) {
+      end();
+    }
+    source = name;
+    wanted = offset;
+    if (link == null && parts.history().offset() < wanted && engine.now() >= notBeforeMillis) {
+      log.info("fetching offsets {} to {} from {}", parts.history().offset(), wanted, source);
+      notBeforeMillis = engine.now() + Retries.SECOND;
+      link = upstream.dial(from, this, false);
+    }
+  }
+
+  @Nullable MasterLink link() {
+    return link;
+  }
+
+  /** Every now and then. */
+  void tick() {
+    MasterLink current = link;
+    if (current != null && parts.history().offset() >= wanted) {
+      log.info("fetched all that {} has, up to offset {}", source, parts.history().offset());
+      end();
+    } else if (current != null) {
+      current.tick(Retries.SECOND * parts.settings().timeout.value());
+    }
+  }
+
+  /** Once a second. */
+  void everySecond() {
+    MasterLink current = link;
+    if (current != null) {
+      current.everySecond();
+    }
+  }
+
+  void end() {
+    notBeforeMillis = 0;
+    MasterLink current = link;
+    if (current != null) {
+      current.end();
+    }
+  }
+
+  @Override
+  public void introduce(Handshake handshake) {
+    Introduction.say(handshake, parts.settings(), upstream.ownPort());
+    handshake.say(true, "REPLCONF", OPTION, Long.toString(upstream.fencing().epoch()));
+  }
+
+  @Override
+  public SideLoad load(IncomingDump payload, SideLoad.Listener listener) {
+    return upstream.load(payload, listener);
+  }
+
+  @Override
+  public @Nullable String install(MasterLink from, SideLoad load) {
+    return upstream.install(from, load);
+  }
+
+  @Override
+  public int goOn(@Nullable String id) {
+    return upstream.goOn(id);
+  }
+
+  @Override
+  public long acknowledgeable() {
+    return parts.history().offset(); // No reply rests on it.
+  }
+
+  @Override
+  public void up(MasterLink from) {
+    standing.flows(from);
+  }
+
+  @Override
+  public void lost(MasterLink from, Loss loss, String why) {
+    link = null;
+    if (from.isUp()) {
+      standing.stopped(from, loss != Loss.UNUSABLE && loss != Loss.REFUSED);
+    }
+    Refusal refusal = from.refusal();
+    if (refusal != null) {
+      upstream.missedCommand().refused(refusal, source);
+    }
+    if (loss != Loss.ENDED) {
+      log.warn("fetching from {} failed: {}", source, why);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.sentinelha.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A fenced replica gets the end of the stream from another one, which has more of it. */
+final class FetchTest {
+
+  @TempDir private Path folder;
+  private Node master;
+  private Node ahead;
+  private Node behind;
+
+  @BeforeEach
+  void oneIsFencedEarlierThanTheOther() throws Exception {
+    master = Node.ours(folder.resolve("master"));
+    ahead = Node.ours(folder.resolve("ahead"), "--repl-backlog-size", "16kb").follow(master);
+    behind = Node.ours(folder.resolve("behind")).follow(master);
+    ahead.linked();
+    behind.linked();
+    master.line("SELECT 3");
+    master.line("SET early 1");
+    behind.caughtUpWith(master);
+    behind.line("REPLICATION FENCE 5");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    behind.close();
+    ahead.close();
+    master.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0", "1000, 1"})
+  void itGetsWhatItLacksAndStaysFenced(int writes, int fullSyncs) throws Exception {
+    write(writes);
+
+    assertThat(fetch(5)).isEqualTo("+OK\r\n");
+
+    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    assertThat(behind.digest()).isEqualTo(master.digest());
+    assertThat(ahead.number("sync_full")).isEqualTo(fullSyncs);
+    assertThat(behind.info("replication_fenced_epoch")).isEqualTo("5");
+    assertThat(behind.info("master_link_status")).isEqualTo("down");
+    assertThat(behind.number("master_port")).isEqualTo(master.port());
+    Node.until(() -> ahead.number("connected_slaves") == 0);
+
+    behind.line("REPLICAOF NO ONE");
+    ahead.follow(behind).linked();
+    assertThat(behind.number("sync_full")).isZero();
+  }
+
+  @Test
+  void afterwardsItCanGoOnWithItsMaster() throws Exception {
+    write(10);
+    fetch(5);
+    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    master.line("SET late 1");
+
+    behind.line("REPLICATION UNFENCE 5");
+
+    behind.linked().caughtUpWith(master);
+    assertThat(behind.digest()).isEqualTo(master.digest());
+    assertThat(master.number("sync_full")).isEqualTo(2);
+  }
+
+  @Test
+  void onlyTheLeaderWhoseFenceIsUpIsObeyed() throws Exception {
+    write(1);
+
+    assertThat(fetch(4)).startsWith("-STALEEPOCH");
+    assertThat(fetch(6)).startsWith("-ERR this replica is not fenced in epoch 6");
+    behind.line("REPLICATION UNFENCE 5");
+    assertThat(fetch(5)).startsWith("-ERR this replica is not fenced in epoch 5");
+  }
+
+  /** A full sync would replace what the caller has. */
+  @Test
+  void nothingIsGivenToOneOfAnotherEpochOrWithOtherData() throws Exception {
+    write(1);
+    String id = ahead.info("master_replid");
+    long end = ahead.number("slave_repl_offset");
+
+    ahead.line("REPLCONF fenced 4");
+    assertThat(ahead.line("PSYNC " + id + " " + end)).contains("not fenced in epoch 4");
+    ahead.line("REPLCONF fenced 5");
+    for (String sync : List.of("PSYNC " + id + " " + (end + 2), "PSYNC ? -1", "SYNC")) {
+      assertThat(ahead.line(sync)).contains("does not have all that the caller has");
+    }
+  }
+
+  private void write(int count) throws Exception {
+    for (int i = 0; i < count; i++) {
+      master.call("RPUSH", "list", "x".repeat(200));
+    }
+    ahead.caughtUpWith(master);
+    ahead.line("REPLICATION FENCE 5");
+  }
+
+  private String fetch(long epoch) throws Exception {
+    String offset = ahead.info("slave_repl_offset");
+    return behind.call("REPLICATION", "FETCH", "" + epoch, "127.0.0.1", "" + ahead.port(), offset);
+  }
+}
