@@ -8,6 +8,7 @@ import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,16 +30,48 @@ final class SyncReplicasTest {
   @Test
   void theReplicaWithTheHighestOffsetHasEveryAcknowledgedWrite()
       throws IOException, InterruptedException {
-    List<List<String>> servers = DataServers.BUNDLED.commands("--sync-replicas", "1");
-    // Without it the leader waits only 100 ms for fresh offsets, and may choose by old ones.
-    List<String> lossless = List.of("sentinel write-safety " + ProcessGroup.NAME + " lossless");
-    try (ProcessGroup group =
-        ProcessGroup.start(
-            Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), folder)) {
+    try (ProcessGroup group = start()) {
       for (int round = 1; round <= Bundled.rounds(ROUNDS, 1); round++) {
         killUnderWriters(group, "round" + round);
       }
     }
+  }
+
+  @Test
+  void writesThatOnlyAReplicaOfPriorityZeroHasAreFetchedByTheOther()
+      throws IOException, InterruptedException {
+    try (ProcessGroup group = start()) {
+      ServerProcess failing = group.primary();
+      List<ServerProcess> replicas = group.servers().stream().filter(s -> s != failing).toList();
+      try (RespClient spare = group.serverAt(replicas.get(0).port);
+          RespClient heir = group.serverAt(replicas.get(1).port)) {
+        spare.call("CONFIG", "SET", "replica-priority", "0");
+        heir.call("CONFIG", "SET", "masteruser", "nobody", "masterauth", "wrong");
+        heir.call("CLIENT", "KILL", "TYPE", "master");
+        List<SentinelWriter> writers = Bundled.writers(group, WRITERS, "late");
+        try {
+          Bundled.awaitWrites(writers, STEADY_WRITES);
+          failing.kill();
+          assertThat(Bundled.keys(group, replicas.get(1).port)).isLessThan(STEADY_WRITES);
+          heir.call("CONFIG", "SET", "masteruser", "", "masterauth", "");
+
+          assertThat(group.awaitSwitch(Bundled.PATIENCE_MILLIS)).isEqualTo(replicas.get(1).port);
+        } finally {
+          writers.forEach(SentinelWriter::close);
+        }
+        for (SentinelWriter writer : writers) {
+          assertThat(writer.missingOn(replicas.get(1).port)).isEmpty();
+        }
+      }
+    }
+  }
+
+  private ProcessGroup start() throws IOException {
+    List<List<String>> servers = DataServers.BUNDLED.commands("--sync-replicas", "1");
+    // Without it the leader waits only 100 ms for fresh offsets, and may choose by old ones.
+    List<String> lossless = List.of("sentinel write-safety " + ProcessGroup.NAME + " lossless");
+    return ProcessGroup.start(
+        Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), folder);
   }
 
   private static void killUnderWriters(ProcessGroup group, String round)

@@ -20,7 +20,8 @@ public sealed interface Request
         Request.SetGuard,
         Request.PauseWrites,
         Request.PauseFailovers,
-        Request.FenceReplica {
+        Request.FenceReplica,
+        Request.FetchStream {
 
   /** Are you there? */
   record Ping() implements Request {}
@@ -114,4 +115,11 @@ public sealed interface Request
    */
   @Since(2)
   record FenceReplica(long epoch, boolean up) implements Request {}
+
+  /**
+   * Get the stream up to an offset from another replica; both are fenced in this epoch. Answered at
+   * once by {@code FenceAnswered}, with {@code FOLLOWS} if it is being tried.
+   */
+  @Since(2)
+  record FetchStream(long epoch, Endpoint from, long offset) implements Request {}
 }

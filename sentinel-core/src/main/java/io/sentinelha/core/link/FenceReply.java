@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a replica says to REPLICATION FENCE and UNFENCE. */
+/** What a replica says to REPLICATION FENCE, FETCH and UNFENCE. */
 final class FenceReply {
 
   /** Behind it stands the epoch in which the replica was fenced. */
@@ -20,7 +20,7 @@ final class FenceReply {
 
   static Event read(Effect.Send order, Request.FenceReplica request, Answer<List<Object>> answer) {
     if (answer.error().isPresent()) {
-      return refusal(order, request, answer.error().get());
+      return refusal(order, request.epoch(), answer.error().get());
     }
     List<Object> parts = answer.value().orElse(List.of());
     if (!request.up()) {
@@ -31,14 +31,21 @@ final class FenceReply {
         : answer(order, FenceOutcome.REFUSED, request.epoch(), 0);
   }
 
-  private static Event refusal(Effect.Send order, Request.FenceReplica request, String error) {
+  static Event read(Effect.Send order, Request.FetchStream request, Answer<String> answer) {
+    return answer
+        .error()
+        .map(error -> refusal(order, request.epoch(), error))
+        .orElseGet(() -> answer(order, FenceOutcome.FOLLOWS, request.epoch(), 0));
+  }
+
+  private static Event refusal(Effect.Send order, long epoch, String error) {
     if (error.startsWith("ERR unknown command")) {
-      return answer(order, FenceOutcome.UNKNOWN, request.epoch(), 0);
+      return answer(order, FenceOutcome.UNKNOWN, epoch, 0);
     }
     Matcher stale = STALE.matcher(error);
     return stale.matches()
         ? answer(order, FenceOutcome.STALE, Long.parseLong(stale.group(1)), 0)
-        : answer(order, FenceOutcome.REFUSED, request.epoch(), 0);
+        : answer(order, FenceOutcome.REFUSED, epoch, 0);
   }
 
   private static Event answer(Effect.Send order, FenceOutcome what, long epoch, long offset) {

@@ -82,6 +82,15 @@ final class RequestWriter {
           "REPLICATION",
           fence.up() ? "FENCE" : "UNFENCE",
           Long.toString(fence.epoch()));
+    } else if (request instanceof Request.FetchStream fetch) {
+      to.text(
+          answer -> sink.accept(FenceReply.read(order, fetch, answer)),
+          "REPLICATION",
+          "FETCH",
+          Long.toString(fetch.epoch()),
+          fetch.from().host(),
+          Integer.toString(fetch.from().port()),
+          Long.toString(fetch.offset()));
     } else {
       throw new AssertionError("no command for " + request);
     }

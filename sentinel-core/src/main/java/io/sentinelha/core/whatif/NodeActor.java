@@ -32,6 +32,7 @@ final class NodeActor implements Actor {
   private final Event.Cause end;
   private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
+  private OptionalLong fetched = OptionalLong.empty();
 
   private NodeActor(
       boolean alive,
@@ -166,6 +167,12 @@ final class NodeActor implements Actor {
           new Event.FenceAnswered(
               send.link(), send.attempt(), outcome(fence), fence.epoch(), offset));
     }
+    if (request instanceof Request.FetchStream fetch) {
+      fetched = OptionalLong.of(fetch.offset());
+      return Optional.of(
+          new Event.FenceAnswered(
+              send.link(), send.attempt(), Event.FenceOutcome.FOLLOWS, fetch.epoch(), 0));
+    }
     if (request instanceof Request.KillScript) {
       return Optional.of(new Event.KillScriptAnswered(send.link(), send.attempt()));
     }
@@ -211,6 +218,9 @@ final class NodeActor implements Actor {
   }
 
   private OptionalLong offset(NodeInfo info) {
+    if (fetched.isPresent()) {
+      return fetched;
+    }
     boolean connected = info.linkUp().orElse(false) && followsTheDead(info);
     return connected ? OptionalLong.of(connectedOffset) : info.replicaOffset();
   }

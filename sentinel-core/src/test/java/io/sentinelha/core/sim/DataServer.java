@@ -295,6 +295,8 @@ public final class DataServer extends Host {
     } else if (request instanceof Request.FenceReplica fence) {
       FenceOutcome outcome = fence(fence);
       from.back(new Event.FenceAnswered(from.link(), attempt, outcome, fencedIn, data.offset()));
+    } else if (request instanceof Request.FetchStream fetch) {
+      from.back(new Event.FenceAnswered(from.link(), attempt, fetch(fetch), fetch.epoch(), 0));
     } else {
       throw new AssertionError("a data node is never asked " + request);
     }
@@ -325,6 +327,18 @@ public final class DataServer extends Host {
     isFenced = false;
     replication.connect();
     return FenceOutcome.FOLLOWS;
+  }
+
+  private FenceOutcome fetch(Request.FetchStream request) {
+    if (!isFencedIn(request.epoch()) || isNameless) {
+      return FenceOutcome.REFUSED;
+    }
+    world.server(request.from()).ifPresent(source -> replication.fetch(source, request.epoch()));
+    return FenceOutcome.FOLLOWS;
+  }
+
+  boolean isFencedIn(long epoch) {
+    return isFenced && fencedIn == epoch && !isPrimary() && !isLoading();
   }
 
   /** Whether it was told to follow nobody. */

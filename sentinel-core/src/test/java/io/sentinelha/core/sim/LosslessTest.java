@@ -126,4 +126,40 @@ final class LosslessTest {
 
     assertThat(promoted.isPrimary()).isTrue();
   }
+
+  /** The other replica misses the end of the stream, and the primary dies. */
+  private void onlyOneOfPriorityZeroHasTheEnd() {
+    world.data(2).setPriority(0);
+    settle();
+    world.network.cut(world.data(1), world.data(3));
+    world.data(1).append(4711);
+    world.run(100);
+    assertThat(world.data(3).data().contains(4711)).isFalse();
+    world.data(1).kill();
+  }
+
+  @Test
+  void whatOnlyAReplicaOfPriorityZeroHasIsFetchedBeforeAnotherTakesOver() {
+    onlyOneOfPriorityZeroHasTheEnd();
+
+    world.until("the other took over", () -> world.data(3).isPrimary(), 3_000);
+
+    assertThat(world.data(3).data().contains(4711)).isTrue();
+    assertThat(events()).containsOnlyOnce("+slave-catch-up").doesNotContain("+failover-unsafe");
+    world.until("the first follows it", () -> world.data(2).isLinked(), 3_000);
+  }
+
+  @Test
+  void nobodyTakesOverAsLongAsThatCannotBeFetched() {
+    world.network.cut(world.data(2), world.data(3));
+    onlyOneOfPriorityZeroHasTheEnd();
+    world.run(30_000);
+
+    assertThat(world.data(3).isPrimary()).isFalse();
+    assertThat(events()).contains("+slave-catch-up", "-failover-abort-unsafe");
+
+    world.network.mend(world.data(2), world.data(3));
+    world.until("the other took over", () -> world.data(3).isPrimary(), 60_000);
+    assertThat(world.data(3).data().contains(4711)).isTrue();
+  }
 }

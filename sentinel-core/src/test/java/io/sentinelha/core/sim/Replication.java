@@ -157,6 +157,34 @@ final class Replication {
     down();
   }
 
+  /** Gets the end of the stream from another replica, as long as both are fenced in an epoch. */
+  void fetch(DataServer source, long epoch) {
+    int number = link;
+    Runnable asked =
+        () -> {
+          if (!source.isFencedIn(epoch)
+              || isCutFrom(source)
+              || !source.data().continues(me.data(), Long.MAX_VALUE)) {
+            return;
+          }
+          boolean partial = source.data().continues(me.data(), world().backlog());
+          Dataset copy = source.data().copy();
+          world()
+              .scheduler
+              .in(
+                  partial ? world().network.latency() : world().syncMillis(),
+                  () -> me.receive(() -> fetched(number, epoch, copy)));
+        };
+    world().scheduler.in(world().network.latency(), () -> source.receive(asked));
+  }
+
+  private void fetched(int number, long epoch, Dataset copy) {
+    if (number == link && me.isFencedIn(epoch) && copy.continues(me.data(), Long.MAX_VALUE)) {
+      me.data().adoptStreamOf(copy);
+      me.data().catchUp(copy, copy.offset());
+    }
+  }
+
   private void dropFollowers() {
     waiting.clear();
     for (Map.Entry<DataServer, Follower> entry : new ArrayList<>(followers.entrySet())) {

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Event.FenceAnswered;
+import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
@@ -26,7 +27,7 @@ import java.util.Optional;
 public final class Lossless {
 
   /** From the first order on. */
-  private static final long PATIENCE_MILLIS = 2_000;
+  static final long PATIENCE_MILLIS = 2_000;
 
   private Lossless() {}
 
@@ -44,20 +45,13 @@ public final class Lossless {
             .switchover
             .map(order -> order.until() - order.millis() / 2)
             .orElse(selecting.since());
-    boolean late = agenda.due(ctx.now, since + PATIENCE_MILLIS);
+    boolean late =
+        agenda.due(ctx.now, since + PATIENCE_MILLIS) && !CatchUp.hasTime(ctx, primary, selecting);
     if (late && selecting.forced() && primary.switchover.isEmpty()) {
       return true; // A switchover loses nothing, or does not take place.
     }
     if (late) {
-      Promotion.abort(
-          ctx,
-          primary,
-          "-failover-abort-unsafe",
-          "acknowledged writes may be missing: "
-              + cutOff(primary, epoch).size()
-              + " replicas could be cut off from the primary, "
-              + needed(primary)
-              + " are needed");
+      Promotion.abort(ctx, primary, "-failover-abort-unsafe", whyLate(primary, epoch));
       primary.candidacy.lackedReplica(ctx.now);
       return false;
     }
@@ -67,6 +61,19 @@ public final class Lossless {
       }
     }
     return cutOff(primary, epoch).size() >= needed(primary);
+  }
+
+  private static String whyLate(WatchedPrimary primary, long epoch) {
+    int cutOff = cutOff(primary, epoch).size();
+    if (cutOff >= needed(primary)
+        && primary.replicas().stream().anyMatch(r -> r.cutOff.hasFetchedIn(epoch))) {
+      return "the best replica could not fetch the last writes from another one in time";
+    }
+    return "acknowledged writes may be missing: "
+        + cutOff
+        + " replicas could be cut off from the primary, "
+        + needed(primary)
+        + " are needed";
   }
 
   private static void send(Context ctx, DataNode replica, long epoch, boolean up) {
@@ -264,6 +271,9 @@ public final class Lossless {
 
   /** A replica answered. */
   public static void answered(Context ctx, DataNode replica, FenceAnswered answer) {
+    if (answer.outcome() != FenceOutcome.FENCED && answer.outcome() != FenceOutcome.FOLLOWS) {
+      replica.cutOff.refused(answer.epoch());
+    }
     switch (answer.outcome()) {
       case FENCED -> {
         replica.cutOff.answered(answer.epoch());

@@ -114,12 +114,15 @@ public final class Promotion {
         && Patience.othersMayHaveMore(ctx, primary, choice.best().get(), selecting, agenda)) {
       return;
     }
-    primary.observer.judged(choice.verdicts());
     boolean isBehind =
         choice
             .best()
             .filter(best -> Lossless.isBehind(primary, best, candidates, circumstances))
             .isPresent();
+    if (isBehind && CatchUp.run(ctx, primary, choice.best().get(), selecting, agenda)) {
+      return;
+    }
+    primary.observer.judged(choice.verdicts());
     if (isBehind && !selecting.forced()) {
       abort(
           ctx,

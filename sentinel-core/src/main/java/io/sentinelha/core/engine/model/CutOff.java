@@ -19,6 +19,11 @@ public final class CutOff {
 
   private long reportedSince = Times.NEVER;
 
+  /** The epoch in which it was told to fetch what another replica has, and in which it refused. */
+  private long fetchedIn = NOTHING;
+
+  private long refusedFetchIn = NOTHING;
+
   /** Whether it has yet to be told in this epoch; true once. */
   public boolean begin(long epoch) {
     boolean isNew = askedIn != epoch;
@@ -44,6 +49,26 @@ public final class CutOff {
 
   public boolean isIn(long epoch) {
     return confirmedIn == epoch;
+  }
+
+  public boolean mayFetchIn(long epoch) {
+    return isIn(epoch) && refusedFetchIn != epoch;
+  }
+
+  /** It is told to fetch; true the first time in an epoch. */
+  public boolean beginFetch(long epoch) {
+    boolean isNew = fetchedIn != epoch;
+    fetchedIn = epoch;
+    return isNew;
+  }
+
+  public boolean hasFetchedIn(long epoch) {
+    return fetchedIn == epoch;
+  }
+
+  /** It refused an order of this epoch or a later one; after its fence that is the one to fetch. */
+  public void refused(long epoch) {
+    refusedFetchIn = epoch >= fetchedIn ? fetchedIn : refusedFetchIn;
   }
 
   /** The node said in which epoch it was cut off; 0 if it is not. */
@@ -75,5 +100,7 @@ public final class CutOff {
     confirmedIn = archive.number(confirmedIn);
     reported = archive.number(reported);
     reportedSince = archive.number(reportedSince);
+    fetchedIn = archive.number(fetchedIn);
+    refusedFetchIn = archive.number(refusedFetchIn);
   }
 }

@@ -1,0 +1,88 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Optional;
+
+/**
+ * In a {@link Lossless} group the last writes may be on a replica that cannot be promoted, as one
+ * of priority 0. The best of the others is told to fetch them from there; both stay cut off. Whom
+ * to promote is still decided by what the replicas report.
+ */
+final class CatchUp {
+
+  /** How often the order is repeated, with the question how far it has come. */
+  private static final long ASK_MILLIS = 25;
+
+  private CatchUp() {}
+
+  /** Returns whether there is something to wait for. */
+  static boolean run(
+      Context ctx, WatchedPrimary primary, DataNode best, Selecting selecting, Agenda agenda) {
+    long epoch = selecting.epoch().value();
+    Circumstances circumstances = Situation.of(ctx, primary);
+    Optional<DataNode> source =
+        Lossless.candidates(primary, selecting).stream()
+            .filter(other -> other.cutOff.isIn(epoch) && goesOnFrom(other, best, circumstances))
+            .min(ReplicaSelection.order(circumstances));
+    if (source.isEmpty()
+        || !best.cutOff.mayFetchIn(epoch)
+        || agenda.due(ctx.now, deadline(primary, selecting))) {
+      return false;
+    }
+    DataNode from = source.get();
+    boolean isNew = best.cutOff.beginFetch(epoch);
+    if (isNew) {
+      String words = " from " + Notices.words(ctx.spoken(from.address));
+      String bytes = " bytes " + (from.offset - best.offset);
+      ctx.announce(Notices.node(Level.WARNING, "+slave-catch-up", primary, best, words + bytes));
+    }
+    boolean isDue =
+        isNew || (!best.isReportOutdated() && agenda.due(ctx.now, best.infoAt + ASK_MILLIS));
+    if (isDue && best.link.canSend(2)) {
+      Request order = new Request.FetchStream(epoch, ctx.spoken(from.address), from.offset);
+      best.link.send(ctx, order, primary.settings.renamedCommands());
+      best.askInfoNow(ctx, primary.settings);
+    }
+    return true;
+  }
+
+  /** Whether a replica was told to fetch in this attempt, and its time is not up. */
+  static boolean hasTime(Context ctx, WatchedPrimary primary, Selecting selecting) {
+    long epoch = selecting.epoch().value();
+    return ctx.now < deadline(primary, selecting)
+        && primary.replicas().stream().anyMatch(r -> r.cutOff.hasFetchedIn(epoch));
+  }
+
+  /** A replica that lacks more than the other's backlog has to copy everything. */
+  private static long deadline(WatchedPrimary primary, Selecting selecting) {
+    return selecting.since()
+        + (selecting.forced()
+            ? Lossless.PATIENCE_MILLIS
+            : primary.settings.failoverTimeoutMillis());
+  }
+
+  /**
+   * Whether one has all that the best one has, and more of the same stream or of the primary's. Any
+   * other stream may have forked before writes that a third one has.
+   */
+  private static boolean goesOnFrom(DataNode other, DataNode best, Circumstances c) {
+    if (other.isDown() || other.isIncomplete || other.history.isEmpty() || best.history.isEmpty()) {
+      return false;
+    }
+    History theirs = other.history.get();
+    String stream = best.history.get().id();
+    return other.offset > best.offset
+        && theirs.heldOf(stream) >= Math.max(1, best.offset)
+        && (theirs.id().equals(stream)
+            || ReplicaSelection.kinship(other, c).equals(Optional.of(History.Kinship.SAME)));
+  }
+}
