@@ -13,9 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,21 +21,10 @@ final class Values {
 
   static final int HIGHEST_PORT = 65_535;
 
-  private static final Duration LONGEST = Duration.ofDays(1000);
   private static final String TIME = "a time such as 500ms, 5s, 1m30s or 24h";
-  private static final Pattern PART = Pattern.compile("([0-9]{1,9})(ms|[smhd])");
-  private static final Pattern PARTS = Pattern.compile("(?:" + PART.pattern() + ")++");
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,254}");
   private static final Pattern SIZE = Pattern.compile("(?i)[0-9]{1,9}(?:b|kb?|mb?)?");
   private static final Pattern GROUP = Pattern.compile("2(?:2[4-9]|3[0-9])\\..*|[fF]{2}.*:.*");
-
-  private static final Map<String, Duration> UNITS =
-      Map.of(
-          "ms", Duration.ofMillis(1),
-          "s", Duration.ofSeconds(1),
-          "m", Duration.ofMinutes(1),
-          "h", Duration.ofHours(1),
-          "d", Duration.ofDays(1));
 
   private Values() {}
 
@@ -118,7 +104,8 @@ final class Values {
   /** A time that is at least this long. */
   static Reading<Duration> time(Duration least) {
     return text -> {
-      Duration time = time(text).orElseThrow(() -> new BadSetting("must be " + TIME, text));
+      Duration time =
+          TimeText.read(text).orElseThrow(() -> new BadSetting("must be " + TIME, text));
       if (time.compareTo(least) < 0) {
         throw new BadSetting("must be at least " + least.toMillis() + "ms", text);
       }
@@ -134,23 +121,9 @@ final class Values {
       }
       return isOff(text) || text.equals("0")
           ? Duration.ZERO
-          : time(text).orElseThrow(() -> new BadSetting("must be on, off or " + TIME, text));
+          : TimeText.read(text)
+              .orElseThrow(() -> new BadSetting("must be on, off or " + TIME, text));
     };
-  }
-
-  /** Sums up what stands before each unit; empty when there is more or less than that. */
-  private static Optional<Duration> time(String text) {
-    String lower = text.toLowerCase(Locale.ROOT);
-    if (!PARTS.matcher(lower).matches()) {
-      return Optional.empty();
-    }
-    Duration sum = Duration.ZERO;
-    Matcher parts = PART.matcher(lower);
-    while (parts.find()) {
-      Duration unit = UNITS.getOrDefault(parts.group(2), Duration.ZERO);
-      sum = sum.plus(unit.multipliedBy(Long.parseLong(parts.group(1))));
-    }
-    return Optional.of(sum).filter(time -> time.compareTo(LONGEST) <= 0);
   }
 
   /** One of the names of an enumeration, in any case. */

@@ -145,12 +145,17 @@ public final class Arguments {
   }
 
   long integer(int index, String label, long least, long most) throws BadValue {
-    return integer(text(index), label, least, most, LooseNumber.COUNT);
+    return integer(text(index), label, least, most, LooseNumber::count);
   }
 
-  private long integer(String text, String label, long least, long most, Map<String, Long> units)
+  private long integer(
+      String text,
+      String label,
+      long least,
+      long most,
+      Function<String, Optional<LooseNumber>> loosely)
       throws BadValue {
-    BigInteger value = number(text, must(label), units);
+    BigInteger value = number(text, must(label), loosely);
     if (value.compareTo(BigInteger.valueOf(least)) < 0) {
       throw new BadValue(than(label) + (least == 1 ? "> 0" : ">= " + least), text);
     }
@@ -160,12 +165,13 @@ public final class Arguments {
     return value.longValue();
   }
 
-  private BigInteger number(String text, String must, Map<String, Long> units) throws BadValue {
+  private BigInteger number(
+      String text, String must, Function<String, Optional<LooseNumber>> loosely) throws BadValue {
     try {
       return wholeNumber(text, must);
     } catch (BadValue refusal) {
       Consumer<BadValue> warnings = slips.orElseThrow(() -> refusal);
-      LooseNumber loose = LooseNumber.read(text, units).orElseThrow(() -> refusal);
+      LooseNumber loose = loosely.apply(text).orElseThrow(() -> refusal);
       warnings.accept(BadValue.harmless(loose.rule(), text));
       return loose.value();
     }
@@ -192,7 +198,7 @@ public final class Arguments {
   }
 
   int millis(int index, int least) throws BadValue {
-    return (int) integer(text(index), "", least, Integer.MAX_VALUE, LooseNumber.MILLIS);
+    return (int) integer(text(index), "", least, Integer.MAX_VALUE, LooseNumber::millis);
   }
 
   int port(int index, String label) throws BadValue {
@@ -263,7 +269,7 @@ public final class Arguments {
    */
   Epoch epoch(int index) throws BadValue {
     String text = text(index);
-    BigInteger value = number(text, must(""), LooseNumber.COUNT);
+    BigInteger value = number(text, must(""), LooseNumber::count);
     if (value.signum() < 0 || value.compareTo(BigInteger.valueOf(Epoch.MAX)) > 0) {
       throw new BadValue(
           "must be in 0.."

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.cluster.TimeText;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Locale;
@@ -26,14 +27,37 @@ record LooseNumber(BigInteger value, BigInteger firstDigits) {
   /** In much of the world that is five thousand. */
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
-  static final Map<String, Long> COUNT = Map.of("", 1L);
-  static final Map<String, Long> MILLIS =
-      Map.of("", 1L, "ms", 1L, "s", 1_000L, "sec", 1_000L, "m", 60_000L, "min", 60_000L);
+  private static final Pattern LONG_UNIT =
+      Pattern.compile(
+          "(?<=[0-9])(?:(ms)(?:ecs?)?|(m)illi(s)(?:econds?)?|(s)ec(?:ond)?s?|(m)in(?:ute)?s?"
+              + "|(h)(?:ou)?rs?|(d)ays?)(?![a-z])");
 
   /** Empty if it is no whole number, or if nobody can know which. */
-  static Optional<LooseNumber> read(String text, Map<String, Long> units) {
-    Matcher parts = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
-    Long unit = parts.matches() ? units.get(parts.group("unit")) : null;
+  static Optional<LooseNumber> count(String text) {
+    return read(text.strip().toLowerCase(Locale.ROOT), Map.of());
+  }
+
+  /** The same for a time, in milliseconds. */
+  static Optional<LooseNumber> millis(String text) {
+    String brief =
+        LONG_UNIT.matcher(text.strip().toLowerCase(Locale.ROOT)).replaceAll("$1$2$3$4$5$6$7");
+    return read(brief, TimeText.UNITS)
+        .or(
+            () ->
+                TimeText.read(brief)
+                    .map(
+                        time ->
+                            new LooseNumber(
+                                BigInteger.valueOf(time.toMillis()),
+                                new BigInteger(brief.split("[a-z]", 2)[0]))));
+  }
+
+  private static Optional<LooseNumber> read(String text, Map<String, Long> units) {
+    Matcher parts = FORM.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    Long unit = parts.group("unit").isEmpty() ? Long.valueOf(1) : units.get(parts.group("unit"));
     if (unit == null || AMBIGUOUS.matcher(parts.group("number")).matches()) {
       return Optional.empty();
     }
