@@ -2,26 +2,52 @@
 # Starts in the role that a majority of the supervisors gives this pod, and never guesses.
 set -eu
 read -ra supervisors <<<"$SUPERVISORS"
+# The last that they said, as "epoch host": it shows when they have lost their volumes.
+note=${DATA_DIR:-/data}/last-master
 
+ask() { timeout 3 redis-cli -e -h "$1" -p 26379 sentinel "$2" "$MASTER_SET"; }
+
+# Prints the epoch of the configuration and the master's host.
 named_by_majority() {
-  local supervisor host
+  local supervisor fields address said
   local -A votes=()
   for supervisor in "${supervisors[@]}"; do
-    read -r host < <(timeout 3 redis-cli -e -h "$supervisor" -p 26379 \
-      sentinel get-master-addr-by-name "$MASTER_SET") && [ -n "$host" ] || continue
-    votes[$host]=$((${votes[$host]:-0} + 1))
-    if ((2 * ${votes[$host]} > ${#supervisors[@]})); then
-      echo "$host"
+    fields=$(ask "$supervisor" master) && [[ $fields =~ config-epoch.([0-9]+) ]] || continue
+    address=$(ask "$supervisor" get-master-addr-by-name) && [ -n "$address" ] || continue
+    said="${BASH_REMATCH[1]} ${address%%$'\n'*}"
+    votes[$said]=$((${votes[$said]:-0} + 1))
+    if ((2 * ${votes[$said]} > ${#supervisors[@]})); then
+      echo "$said"
       return
     fi
   done
   return 1
 }
 
-until master=$(named_by_majority); do
-  echo "waiting for a majority of the supervisors to name the master"
-  sleep 1
-done
+# Sets $master and notes it, or says why not.
+learn_master() {
+  local said epoch noted_epoch=0 noted_master=
+  if ! said=$(named_by_majority); then
+    echo "waiting for a majority of the supervisors to name the master"
+    return 1
+  fi
+  read -r epoch master <<<"$said"
+  if [ -s "$note" ]; then read -r noted_epoch noted_master <"$note"; fi
+  if ((epoch < noted_epoch)) && [ "$master" != "$noted_master" ]; then
+    echo "waiting: the supervisors name $master of epoch $epoch, but $noted_master was the master" \
+      "in epoch $noted_epoch, so they have lost their state. Run /config/remind.sh with bash" \
+      "in the data pod that has the highest epoch in $note"
+    return 1
+  fi
+  if [ "$said" != "$noted_epoch $noted_master" ]; then
+    echo "$said" >"$note.new" && sync "$note.new" && mv "$note.new" "$note"
+  fi
+  return 0 # A full disk is for the server to report.
+}
+
+until learn_master; do sleep 1; done
+# $$ is the server from here on.
+while sleep 5 && kill -0 $$; do learn_master || true; done >/dev/null 2>&1 &
 
 password=${REDISCLI_AUTH:-}
 password=${password//\\/\\\\}

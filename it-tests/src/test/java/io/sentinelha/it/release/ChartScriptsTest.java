@@ -1,0 +1,94 @@
+package io.sentinelha.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.it.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a data pod of the chart does with the supervisors' word; both programs are stand-ins. */
+final class ChartScriptsTest {
+
+  private static final Path SCRIPTS = Programs.ROOT.resolve("deploy/helm/sentinel-ha/scripts");
+
+  private static final String CLI =
+      """
+      case "$*" in
+        *"sentinel master"*) printf 'name\\nm\\nconfig-epoch\\n%s\\nquorum\\n2\\n' "$EPOCH" ;;
+        *get-master-addr*) printf '%s\\n6379\\n' "$NAMED" ;;
+        *myid) echo "id-$3" ;;
+        *role) echo "$ROLE" ;;
+        *publish*) echo "$3 $8" >>"$DATA_DIR/hellos" ;;
+      esac
+      """;
+
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void standIns() throws IOException {
+    program("redis-cli", CLI);
+    program("redis-server", "echo started; cat");
+    program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // One look, and no second one.
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 0, pod0", "3 pod0, 4, pod1", "3 pod1, 0, pod1"})
+  void itStartsInTheRoleThatItIsGivenAndNotesTheMaster(String noted, int epoch, String named)
+      throws IOException {
+    Files.writeString(note(), noted.isEmpty() ? "" : noted + "\n");
+
+    String said = run("start-redis.sh", epoch, named, "");
+
+    assertThat(said).startsWith("started");
+    assertThat(said.contains("replicaof pod1 6379")).isEqualTo(named.equals("pod1"));
+    assertThat(note()).hasContent(epoch + " " + named);
+  }
+
+  @Test
+  void itDoesNotBecomeTheMasterBecauseTheSupervisorsHaveLostTheirState() throws IOException {
+    Files.writeString(note(), "3 pod1\n");
+
+    assertThat(run("start-redis.sh", 0, "pod0", ""))
+        .contains("pod1 was the master in epoch 3", "remind.sh")
+        .doesNotContain("started");
+    assertThat(note()).hasContent("3 pod1");
+  }
+
+  @Test
+  void eachSupervisorIsRemindedByAnotherUnlessTheirMasterRuns() throws IOException {
+    Files.writeString(note(), "3 pod1\n");
+
+    assertThat(run("remind.sh", 0, "pod0", "master")).contains("would lose what pod1 lacks");
+    assertThat(folder.resolve("hellos")).doesNotExist();
+
+    run("remind.sh", 0, "pod0", "slave");
+    assertThat(Files.readAllLines(folder.resolve("hellos")))
+        .containsExactly(
+            "a c,26379,id-c,3,m,pod1,6379,3",
+            "b a,26379,id-a,3,m,pod1,6379,3",
+            "c b,26379,id-b,3,m,pod1,6379,3");
+  }
+
+  private Path note() {
+    return folder.resolve("last-master");
+  }
+
+  private void program(String name, String text) throws IOException {
+    Path file = Files.writeString(folder.resolve(name), "#!/bin/sh\n" + text + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private String run(String script, int epoch, String named, String role) throws IOException {
+    String pod = "PATH=$PWD:$PATH DATA_DIR=$PWD SUPERVISORS='a b c' MASTER_SET=m OWN_NAME=pod0";
+    String world = " EPOCH=" + epoch + " NAMED=" + named + " ROLE=" + role;
+    return Programs.run(
+        folder, "sh", "-c", pod + world + " bash \"$0\" || true", "" + SCRIPTS.resolve(script));
+  }
+}
