@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,90 +23,85 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A server without maxmemory whose heap is small. */
 final class FullHeapTest {
 
-  @ParameterizedTest
-  @ValueSource(ints = {4_000, 16_000}) // Outside the heap, and on it.
-  void writesAreRefusedAndWhatIsThereIsServed(int bytes, @TempDir Path folder) throws Exception {
-    String value = "x".repeat(bytes);
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "no")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        assertThat(
-                ask(
-                    client,
-                    "EVAL",
-                    "local t = {} for i = 1, 1e9 do t[i] = ARGV[1] .. i end",
-                    "0",
-                    value))
-            .contains("not enough memory");
-        assertThat(ask(client, "SETRANGE", "huge", "400000000", "x")).startsWith("OOM");
-        assertThat(ask(client, "SETBIT", "huge", "4000000000", "1")).startsWith("OOM");
-        assertThat(ask(client, "BITFIELD", "huge", "SET", "u8", "4000000000", "1"))
-            .startsWith("OOM");
-        String answer = "OK";
-        for (int key = 0; answer.equals("OK"); key++) {
-          answer = ask(client, "SET", "key" + key, value);
-        }
+  @TempDir private Path folder;
+  private ServerProcess server;
+  private RespClient client;
 
-        assertThat(answer).startsWith("OOM").contains("-Xmx");
-        assertThat(ask(client, "GET", "key0")).isEqualTo(value);
-        assertThat(ask(client, "FLUSHALL")).isEqualTo("OK");
-        assertThat(ask(client, "SET", "key0", value)).isEqualTo("OK");
-      }
+  @AfterEach
+  void stop() throws IOException {
+    if (client != null) {
+      client.close();
+    }
+    if (server != null) {
+      server.close();
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {4_000, 16_000}) // Outside the heap, and on it.
+  void writesAreRefusedAndWhatIsThereIsServed(int bytes) throws Exception {
+    String value = "x".repeat(bytes);
+    start("no");
+    assertThat(ask("EVAL", "local t = {} for i = 1, 1e9 do t[i] = ARGV[1] .. i end", "0", value))
+        .contains("not enough memory");
+    assertThat(ask("SETRANGE", "huge", "400000000", "x")).startsWith("OOM");
+    assertThat(ask("SETBIT", "huge", "4000000000", "1")).startsWith("OOM");
+    assertThat(ask("BITFIELD", "huge", "SET", "u8", "4000000000", "1")).startsWith("OOM");
+    String answer = "OK";
+    for (int key = 0; answer.equals("OK"); key++) {
+      answer = ask("SET", "key" + key, value);
+    }
+
+    assertThat(answer).startsWith("OOM").contains("-Xmx");
+    assertThat(ask("GET", "key0")).isEqualTo(value);
+    assertThat(ask("FLUSHALL")).isEqualTo("OK");
+    assertThat(ask("SET", "key0", value)).isEqualTo("OK");
+  }
+
   @Test
-  void aResultThatOutgrowsTheHeapIsRefused(@TempDir Path folder) throws Exception {
+  void aResultThatOutgrowsTheHeapIsRefused() throws Exception {
     byte[] noise = new byte[7_500]; // A dump cannot compress it.
     new SplittableRandom(1).nextBytes(noise);
     String member = Base64.getEncoder().encodeToString(noise);
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "no")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        for (int i = 0; i < 8_000; i++) {
-          ask(client, "SADD", "set", i + member);
-          ask(client, "GEOADD", "places", "1", "1", i + member);
-        }
-        ask(client, "SETBIT", "bits", "10000000", "1");
-        assertThat(ask(client, "SETRANGE", "long", "12000000", "x")).isEqualTo("12000001");
-
-        for (String request :
-            List.of(
-                "SUNIONSTORE result set",
-                "SINTER set",
-                "SDIFFSTORE result set",
-                "ZUNIONSTORE result 2 set places",
-                "ZINTER 1 places",
-                "ZDIFFSTORE result 1 places",
-                "ZRANGESTORE result places 0 -1",
-                "GEOSEARCHSTORE result places FROMLONLAT 1 1 BYRADIUS 1 km",
-                "SORT set ALPHA STORE result",
-                "SSCAN set 0 COUNT 10000",
-                "ZSCAN places 0 COUNT 10000",
-                "SRANDMEMBER set 7999",
-                "SPOP set 7999",
-                "LCS none long LEN",
-                "DUMP set",
-                "COPY set result")) {
-          assertThat(ask(client, request.split(" "))).as(request).startsWith("OOM");
-        }
-        ask(client, "RPUSH", "list", "bits");
-        assertThat(ask(client, ("SORT list BY nosort" + " GET *".repeat(300)).split(" ")))
-            .startsWith("OOM");
-        assertThat(ask(client, "EXISTS", "result")).isEqualTo("0");
-        assertThat(ask(client, "ZRANGESTORE", "result", "places", "0", "9")).isEqualTo("10");
-        assertThat(ask(client, "ZREMRANGEBYRANK", "places", "0", "-1")).isEqualTo("8000");
-      }
+    start("no");
+    for (int i = 0; i < 8_000; i++) {
+      ask("SADD", "set", i + member);
+      ask("GEOADD", "places", "1", "1", i + member);
     }
+    ask("SETBIT", "bits", "10000000", "1");
+    assertThat(ask("SETRANGE", "long", "12000000", "x")).isEqualTo("12000001");
+
+    for (String request :
+        List.of(
+            "SUNIONSTORE result set",
+            "SINTER set",
+            "SDIFFSTORE result set",
+            "ZUNIONSTORE result 2 set places",
+            "ZINTER 1 places",
+            "ZDIFFSTORE result 1 places",
+            "ZRANGESTORE result places 0 -1",
+            "GEOSEARCHSTORE result places FROMLONLAT 1 1 BYRADIUS 1 km",
+            "SORT set ALPHA STORE result",
+            "SSCAN set 0 COUNT 10000",
+            "ZSCAN places 0 COUNT 10000",
+            "SRANDMEMBER set 7999",
+            "SPOP set 7999",
+            "LCS none long LEN",
+            "DUMP set",
+            "COPY set result")) {
+      assertThat(ask(request.split(" "))).as(request).startsWith("OOM");
+    }
+    ask("RPUSH", "list", "bits");
+    assertThat(ask(("SORT list BY nosort" + " GET *".repeat(300)).split(" "))).startsWith("OOM");
+    assertThat(ask("EXISTS", "result")).isEqualTo("0");
+    assertThat(ask("ZRANGESTORE", "result", "places", "0", "9")).isEqualTo("10");
+    assertThat(ask("ZREMRANGEBYRANK", "places", "0", "-1")).isEqualTo("8000");
   }
 
   @Test
-  void fallingScoresBehindAFullLeafTakeNoMoreThanOthers(@TempDir Path folder) throws Exception {
+  void fallingScoresBehindAFullLeafTakeNoMoreThanOthers() throws Exception {
     assertThat(
             afterScripts(
-                folder,
                 "for i = 1, 128 do redis.call('zadd', 'z', i, 's' .. i) end return 0",
                 "for i = 1, 300000 do redis.call('zadd', 'z', 1e9 - i, i) end"
                     + " return redis.call('zcard', 'z')"))
@@ -113,28 +109,22 @@ final class FullHeapTest {
   }
 
   @Test
-  void aStreamOfLargeEntriesIsRefusedInTime(@TempDir Path folder) throws Exception {
+  void aStreamOfLargeEntriesIsRefusedInTime() throws Exception {
     String value = "x".repeat(10_000);
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "no")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        int entries = 0;
-        while (!ask(client, "XADD", "s", "*", "f", value).startsWith("OOM")) {
-          entries++;
-        }
-
-        assertThat(ask(client, "XLEN", "s")).isEqualTo("" + entries);
-        assertThat(entries).isGreaterThan(15_000);
-      }
+    start("no");
+    int entries = 0;
+    while (!ask("XADD", "s", "*", "f", value).startsWith("OOM")) {
+      entries++;
     }
+
+    assertThat(ask("XLEN", "s")).isEqualTo("" + entries);
+    assertThat(entries).isGreaterThan(15_000);
   }
 
   @Test
-  void aSmallPayloadThatUnpacksToMoreThanTheHeapIsRefused(@TempDir Path folder) throws Exception {
+  void aSmallPayloadThatUnpacksToMoreThanTheHeapIsRefused() throws Exception {
     List<String> replies =
         afterScripts(
-            folder,
             "redis.call('setrange', 'k', 3e7, 'x') redis.call('set', 'p', redis.call('dump', 'k'))"
                 + " return redis.call('del', 'k')",
             "local p = redis.call('get', 'p') for i = 1, 20 do redis.call('restore', i, 0, p) end",
@@ -145,45 +135,37 @@ final class FullHeapTest {
   }
 
   @Test
-  void aFullStreamIsReadOnlyAsFastAsItIsAcknowledged(@TempDir Path folder) throws Exception {
+  void aFullStreamIsReadOnlyAsFastAsItIsAcknowledged() throws Exception {
     String fill = "for i = 1, 2000 do redis.call('xadd', 's', '*', 'f', ARGV[1]) end return 'OK'";
     String[] some = "XREADGROUP GROUP g c COUNT 1000 STREAMS s >".split(" ");
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "no")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        ask(client, "XGROUP", "CREATE", "s", "g", "0", "MKSTREAM");
-        while (ask(client, "EVAL", fill, "0", "v".repeat(400)).equals("OK")) {}
-        assertThat(ask(client, "XREADGROUP", "GROUP", "g", "c", "STREAMS", "s", ">"))
-            .startsWith("OOM");
+    start("no");
+    ask("XGROUP", "CREATE", "s", "g", "0", "MKSTREAM");
+    while (ask("EVAL", fill, "0", "v".repeat(400)).equals("OK")) {}
+    assertThat(ask("XREADGROUP", "GROUP", "g", "c", "STREAMS", "s", ">")).startsWith("OOM");
 
-        int batches = 0;
-        while (delivers(client, some)) {
-          batches++;
-        }
-
-        assertThat(ask(client, some)).startsWith("OOM");
-        assertThat(ask(client, "XREADGROUP GROUP g c STREAMS s 0".split(" "))).startsWith("OOM");
-        assertThat(delivers(client, "XREADGROUP GROUP g c COUNT 1000 STREAMS s 0".split(" ")))
-            .isTrue();
-        assertThat(ask(client, "XAUTOCLAIM s g d 0 0 COUNT 1000000".split(" "))).startsWith("OOM");
-        assertThat(ask(client, "XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
-        assertThat(delivers(client, some)).isTrue();
-      }
+    int batches = 0;
+    while (delivers(some)) {
+      batches++;
     }
+
+    assertThat(ask(some)).startsWith("OOM");
+    assertThat(ask("XREADGROUP GROUP g c STREAMS s 0".split(" "))).startsWith("OOM");
+    assertThat(delivers("XREADGROUP GROUP g c COUNT 1000 STREAMS s 0".split(" "))).isTrue();
+    assertThat(ask("XAUTOCLAIM s g d 0 0 COUNT 1000000".split(" "))).startsWith("OOM");
+    assertThat(ask("XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
+    assertThat(delivers(some)).isTrue();
   }
 
-  private static boolean delivers(RespClient client, String... words) throws IOException {
+  private boolean delivers(String... words) throws IOException {
     client.send(words);
     return !RespClient.elements(client.receive(Bundled.PATIENCE_MILLIS)).isEmpty();
   }
 
   @Test
-  void aScriptGetsItsResultOrAnErrorAndTheServerLives(@TempDir Path folder) throws Exception {
+  void aScriptGetsItsResultOrAnErrorAndTheServerLives() throws Exception {
     String flags = "local t = {} for i = 1, 8e6 do t[i] = true end ";
     List<String> replies =
         afterScripts(
-            folder,
             flags + "return table.maxn(t)",
             "local t = {} for i = 1, 10000 do t[i] = i end t[1] = t return cjson.encode(t)",
             "return cmsgpack.unpack(string.char(221, 255, 255, 255, 255):rep(20000))",
@@ -197,7 +179,6 @@ final class FullHeapTest {
     assertThat(replies.get(3)).contains("not enough memory");
     assertThat(
             afterScripts(
-                    folder,
                     "local f, t = loadstring('return {' .. ('1,'):rep(2e5) .. '}'), {}"
                         + " for i = 1, 1000 do t[i] = f() end")
                 .get(0))
@@ -205,52 +186,38 @@ final class FullHeapTest {
   }
 
   /** What each script replies. */
-  private static List<String> afterScripts(Path folder, String... scripts) throws Exception {
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "no")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        List<String> replies = new ArrayList<>();
-        for (String script : scripts) {
-          replies.add(ask(client, "EVAL", script, "0"));
-        }
-        return replies;
-      }
+  private List<String> afterScripts(String... scripts) throws Exception {
+    start("no");
+    List<String> replies = new ArrayList<>();
+    for (String script : scripts) {
+      replies.add(ask("EVAL", script, "0"));
     }
+    return replies;
   }
 
   @Test
-  void tooMuchAtOnceIsRefused(@TempDir Path folder) throws Exception {
+  void tooMuchAtOnceIsRefused() throws Exception {
     String value = "x".repeat(100_000);
-    int port = Ports.free(1).get(0);
-    try (ServerProcess server = start(folder, port, "yes")) {
-      Await.ready(port);
-      try (RespClient client = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        assertThat(
-                ask(
-                    client,
-                    "EVAL",
-                    "while true do redis.call('set', 'k', ARGV[1]) end",
-                    "0",
-                    value))
-            .startsWith("OOM too much at once");
-        ask(client, "MULTI");
-        String answer = "QUEUED";
-        while (answer.equals("QUEUED")) {
-          answer = ask(client, "SET", "queued", value);
-        }
-        assertThat(answer).startsWith("OOM too much at once");
-        assertThat(ask(client, "EXEC")).startsWith("EXECABORT");
-        assertThatThrownBy(() -> client.send("SET", "k", value.repeat(600)))
-            .isInstanceOf(IOException.class);
-      }
-      try (RespClient next = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
-        assertThat(ask(next, "GET", "k")).isEqualTo(value);
-      }
+    start("yes");
+    assertThat(ask("EVAL", "while true do redis.call('set', 'k', ARGV[1]) end", "0", value))
+        .startsWith("OOM too much at once");
+    ask("MULTI");
+    String answer = "QUEUED";
+    while (answer.equals("QUEUED")) {
+      answer = ask("SET", "queued", value);
+    }
+    assertThat(answer).startsWith("OOM too much at once");
+    assertThat(ask("EXEC")).startsWith("EXECABORT");
+    assertThatThrownBy(() -> client.send("SET", "k", value.repeat(600)))
+        .isInstanceOf(IOException.class);
+    try (RespClient next = new RespClient(server.port, Bundled.PATIENCE_MILLIS)) {
+      assertThat(RespClient.text(next.call("GET", "k"))).isEqualTo(value);
     }
   }
 
-  private static ServerProcess start(Path folder, int port, String appends) throws IOException {
+  private void start(String appends) throws IOException {
+    stop();
+    int port = Ports.free(1).get(0);
     List<String> command =
         List.of(
             "env",
@@ -265,10 +232,12 @@ final class FullHeapTest {
             folder.toString(),
             "--appendonly",
             appends);
-    return ServerProcess.start(command, folder, "server", port);
+    server = ServerProcess.start(command, folder, "server", port);
+    Await.ready(port);
+    client = new RespClient(port, Bundled.PATIENCE_MILLIS);
   }
 
-  private static String ask(RespClient client, String... words) throws IOException {
+  private String ask(String... words) throws IOException {
     client.send(words);
     return RespClient.text(client.receive(Bundled.PATIENCE_MILLIS));
   }
