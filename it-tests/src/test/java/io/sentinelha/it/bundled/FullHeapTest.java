@@ -93,6 +93,14 @@ final class FullHeapTest {
     }
     ask("RPUSH", "list", "bits");
     assertThat(ask(("SORT list BY nosort" + " GET *".repeat(300)).split(" "))).startsWith("OOM");
+    try (ServerProcess other = otherServer()) {
+      String migrate = "MIGRATE 127.0.0.1 " + other.port + "  0 30000 KEYS bits set";
+      assertThat(ask(migrate.split(" "))).startsWith("OOM");
+      assertThat(ask("EXISTS", "bits")).as("the key that had left before").isEqualTo("0");
+      try (RespClient there = new RespClient(other.port, Bundled.PATIENCE_MILLIS)) {
+        assertThat(RespClient.text(there.call("GETBIT", "bits", "10000000"))).isEqualTo("1");
+      }
+    }
     assertThat(ask("EXISTS", "result")).isEqualTo("0");
     assertThat(ask("ZRANGESTORE", "result", "places", "0", "9")).isEqualTo("10");
     assertThat(ask("ZREMRANGEBYRANK", "places", "0", "-1")).isEqualTo("8000");
@@ -235,6 +243,14 @@ final class FullHeapTest {
     server = ServerProcess.start(command, folder, "server", port);
     Await.ready(port);
     client = new RespClient(port, Bundled.PATIENCE_MILLIS);
+  }
+
+  private ServerProcess otherServer() throws IOException {
+    int port = Ports.free(1).get(0);
+    List<String> command = List.of("redis-server", "--port", "" + port, "--save", "");
+    ServerProcess other = ServerProcess.start(command, folder, "other", port);
+    Await.ready(port);
+    return other;
   }
 
   private String ask(String... words) throws IOException {

@@ -140,24 +140,36 @@ public final class MigrateCommand {
     requireOk(target.receive());
   }
 
-  private void transfer(MigrateTarget target, Map<Integer, Object> items) throws IOException {
-    for (Object item : items.values()) {
-      long expireAt = Items.expireAt(item);
-      long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
-      List<byte[]> words =
-          new ArrayList<>(
-              List.of(
-                  word("RESTORE"),
-                  Items.key(item),
-                  Numbers.text(ttl),
-                  DumpPayload.of(item, true, new Growth(call)::reached)));
-      if (replaces) {
-        words.add(word("REPLACE"));
-      }
-      target.send(words);
+  private void send(MigrateTarget target, Object item) throws IOException {
+    long expireAt = Items.expireAt(item);
+    long ttl = expireAt == Items.NEVER ? 0 : Math.max(1, expireAt - call.now());
+    byte[] payload = DumpPayload.of(item, true, new Growth(call)::reached);
+    List<byte[]> words =
+        new ArrayList<>(List.of(word("RESTORE"), Items.key(item), Numbers.text(ttl), payload));
+    if (replaces) {
+      words.add(word("REPLACE"));
     }
+    target.send(words);
+  }
+
+  private void transfer(MigrateTarget target, Map<Integer, Object> items) throws IOException {
+    List<Integer> sent = new ArrayList<>();
+    try {
+      for (Map.Entry<Integer, Object> item : items.entrySet()) {
+        send(target, item.getValue());
+        sent.add(item.getKey());
+      }
+    } catch (CommandError noRoom) {
+      settle(target, sent); // Or the keys before this one would be on both servers.
+      throw noRoom;
+    }
+    settle(target, sent);
+  }
+
+  /** Removes the keys that the target has taken. */
+  private void settle(MigrateTarget target, List<Integer> sent) throws IOException {
     List<String> replies = new ArrayList<>();
-    for (int key : items.keySet()) {
+    for (int key : sent) {
       String reply = target.receive();
       replies.add(reply);
       if (reply.equals("+OK") && !copies) {

@@ -38,10 +38,19 @@ final class MigrateTarget implements AutoCloseable {
     request.writeBytes(("*" + words.size()).getBytes(ISO_8859_1));
     for (byte[] word : words) {
       request.writeBytes(("\r\n$" + word.length + "\r\n").getBytes(ISO_8859_1));
-      request.writeBytes(word);
+      if (word.length < WRITE_BYTES) {
+        request.writeBytes(word);
+      } else { // The heap may have no room for copies of it.
+        write(request.toByteArray());
+        request.reset();
+        write(word);
+      }
     }
     request.writeBytes("\r\n".getBytes(ISO_8859_1));
-    byte[] bytes = request.toByteArray();
+    write(request.toByteArray());
+  }
+
+  private void write(byte[] bytes) throws IOException {
     for (int at = 0; at < bytes.length; ) {
       await(SelectionKey.OP_WRITE);
       at += channel.write(ByteBuffer.wrap(bytes, at, Math.min(WRITE_BYTES, bytes.length - at)));
