@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +163,20 @@ final class FullHeapTest {
     assertThat(ask("XAUTOCLAIM s g d 0 0 COUNT 1000000".split(" "))).startsWith("OOM");
     assertThat(ask("XGROUP", "DELCONSUMER", "s", "g", "c")).isEqualTo(batches + "000");
     assertThat(delivers(some)).isTrue();
+  }
+
+  @Test
+  void roomIsAskedForAllStreamsOfAReadTogether() throws Exception {
+    start("no");
+    List<String> keys = IntStream.range(0, 100).mapToObj(i -> "s" + i).toList();
+    for (String key : keys) {
+      ask("XGROUP", "CREATE", key, "g", "0", "MKSTREAM");
+      ask("EVAL", "for i = 1, 20000 do redis.call('xadd', KEYS[1], '*', 1, 1) end", "1", key);
+    }
+
+    String all = "XREADGROUP GROUP g c STREAMS " + String.join(" ", keys) + " >".repeat(100);
+    assertThat(ask(all.split(" "))).startsWith("OOM");
+    assertThat(delivers(all.replace("STREAMS", "COUNT 1000 STREAMS").split(" "))).isTrue();
   }
 
   private boolean delivers(String... words) throws IOException {

@@ -225,7 +225,7 @@ final class StreamClaims {
   }
 
   private void autoClaim(StreamId start, long idle, long count) {
-    StreamGroups.requireRoomForClaims(call, Math.min(count, group.pendingCount()));
+    StreamGroups.requireRoomForClaims(Math.min(count, group.pendingCount()), call.args().size());
     int looks = (int) Math.min(count * LOOKS_PER_ENTRY, Integer.MAX_VALUE - 8);
     List<Pending> candidates = group.pendings(start, looks + 1);
     List<StreamId> gone = new ArrayList<>();

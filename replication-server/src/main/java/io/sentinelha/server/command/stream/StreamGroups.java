@@ -291,8 +291,8 @@ final class StreamGroups {
   }
 
   /** Refuses a command whose claims, as they go to files and replicas, the heap cannot carry. */
-  static void requireRoomForClaims(Call call, long count) {
-    if (!HeapRoom.OF_PROCESS.carries(count * (CLAIM_BYTES + call.args().size()))) {
+  static void requireRoomForClaims(long count, long bytesOfNames) {
+    if (!HeapRoom.OF_PROCESS.carries(count * (CLAIM_BYTES + bytesOfNames))) {
       throw CommandError.TOO_MUCH_AT_ONCE;
     }
   }

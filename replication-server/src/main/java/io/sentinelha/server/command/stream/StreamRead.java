@@ -250,29 +250,37 @@ final class StreamRead {
   // --- The answer ---
 
   /** Before anything is told: each entry that is delivered is noted, and goes to the replicas. */
-  private void requireRoom(Part part) {
-    StreamValue stream = call.write(part.key(), StreamValue.class);
-    ConsumerGroup members = stream == null ? null : stream.group(groupName());
-    if (stream == null || members == null) {
-      return;
+  private void requireRoom(List<Part> parts) {
+    long again = 0;
+    long fresh = 0;
+    for (Part part : parts) {
+      StreamValue stream = call.write(part.key(), StreamValue.class);
+      ConsumerGroup members = stream == null ? null : stream.group(groupName());
+      if (stream == null || members == null) {
+        continue;
+      }
+      if (part.history()) {
+        Consumer known = members.consumer(consumer());
+        again += known == null ? 0 : Math.min(limit(), known.pendingCount());
+      } else if (!noAck) {
+        fresh +=
+            limit() <= FEW
+                ? limit()
+                : stream.count(part.after().next(), StreamId.MAX, false, limit());
+      }
     }
-    if (part.history()) {
-      Consumer known = members.consumer(consumer());
-      long count = known == null ? 0 : Math.min(limit(), known.pendingCount());
-      Growth.require(call, count * ConsumerGroup.PENDING_BYTES);
-    } else if (!noAck) {
-      long count =
-          limit() <= FEW
-              ? limit()
-              : stream.count(part.after().next(), StreamId.MAX, false, limit());
-      call.engine().eviction().requireReserve(count * ConsumerGroup.PENDING_BYTES);
-      StreamGroups.requireRoomForClaims(call, count);
+    Growth.require(call, again * ConsumerGroup.PENDING_BYTES);
+    if (fresh > 0) {
+      call.engine().eviction().requireReserve(fresh * ConsumerGroup.PENDING_BYTES);
+      long longestKey = parts.stream().mapToLong(part -> args.length(part.key())).max().orElse(0);
+      StreamGroups.requireRoomForClaims(
+          fresh, longestKey + args.length(group) + args.length(group + 1));
     }
   }
 
   private void answer(List<Part> parts) {
     if (grouped && !LinkRole.repeats(call.client())) {
-      parts.forEach(this::requireRoom);
+      requireRoom(parts);
     }
     Reply reply = call.reply();
     if (reply.isResp3()) {
