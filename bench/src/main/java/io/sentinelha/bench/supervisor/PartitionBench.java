@@ -163,16 +163,21 @@ public final class PartitionBench implements Callable<Integer> {
           spec.commandLine(), "--level lossless needs --servers bundled: no other holds replies");
     }
     Path folder = RunFolders.create("partition-bench");
+    boolean lost = false;
     for (Contender contender : contenders) {
       Set<Level> all = contender == Contender.OURS ? levels : Set.of(Level.NONE);
       for (Level level : all) {
-        measure(contender, level, folder.resolve(contender.label() + "-" + level.label()));
+        List<Round> measured =
+            measure(contender, level, folder.resolve(contender.label() + "-" + level.label()));
+        lost |=
+            level == Level.LOSSLESS
+                && measured.stream().anyMatch(r -> r.cutOff.lost + r.others.lost > 0);
       }
     }
-    return 0;
+    return lost ? 1 : 0;
   }
 
-  private void measure(Contender contender, Level level, Path folder)
+  private List<Round> measure(Contender contender, Level level, Path folder)
       throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     List<Round> all = new ArrayList<>();
@@ -186,6 +191,7 @@ public final class PartitionBench implements Callable<Integer> {
       }
     }
     summarize(out, contender, level, all);
+    return all;
   }
 
   private ProcessGroup.Setup setup(Contender contender, Level level) {

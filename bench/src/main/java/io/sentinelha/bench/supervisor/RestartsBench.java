@@ -87,8 +87,9 @@ public final class RestartsBench implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
-    groups.byTurns(out, List.of(), this::round).forEach((c, all) -> summarize(out, c, all));
-    return 0;
+    Map<Contender, List<Round>> all = groups.byTurns(out, List.of(), this::round);
+    all.forEach((contender, rounds) -> summarize(out, contender, rounds));
+    return all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0) ? 1 : 0;
   }
 
   private Round round(Contender contender, ProcessGroup group, int number)

@@ -98,7 +98,9 @@ public final class SwitchoverBench implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Map<Contender, List<Round>> all = groups.byTurns(out, List.of(), this::round);
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
-    return all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved()) ? 0 : 1;
+    boolean moved = all.values().stream().flatMap(List::stream).allMatch(r -> r.outcome.hasMoved());
+    boolean lost = all.getOrDefault(Contender.OURS, List.of()).stream().anyMatch(r -> r.lost > 0);
+    return moved && !lost ? 0 : 1;
   }
 
   private Round round(Contender contender, ProcessGroup group, int number) throws IOException {
