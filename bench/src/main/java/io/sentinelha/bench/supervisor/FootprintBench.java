@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
     description = "Time to the first answer, time of a query, and idle memory, with one master.")
 public final class FootprintBench implements Callable<Integer> {
 
+  /** What {@code status} rightly ends with: a master without a replica cannot be failed over. */
+  private static final int CRITICAL = 5;
+
   @Option(
       names = "--launcher",
       description =
@@ -100,7 +103,7 @@ public final class FootprintBench implements Callable<Integer> {
     if (process.getInputStream().readAllBytes().length == 0) {
       throw new IOException(String.join(" ", command) + " gave no answer");
     }
-    if (process.waitFor() != 0) {
+    if (process.waitFor() != 0 && process.exitValue() != CRITICAL) {
       throw new IOException(String.join(" ", command) + " ended with " + process.exitValue());
     }
     return System.nanoTime() - began;

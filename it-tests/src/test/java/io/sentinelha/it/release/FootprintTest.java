@@ -1,0 +1,30 @@
+package io.sentinelha.it.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.it.Product;
+import io.sentinelha.it.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** The measurement that calls the command line still fits what that ends with. */
+final class FootprintTest {
+
+  @Test
+  void everyRowOfItsTableIsPrinted() throws IOException {
+    String table =
+        Programs.run(
+            Programs.ROOT,
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            "io.sentinelha.bench.Main",
+            "footprint",
+            "--rounds=1",
+            "--idle=1",
+            "--launcher=" + Product.launcher());
+
+    assertThat(table).contains("first answer, ms", "masters, ms", "status, ms", "resident, MiB");
+  }
+}
