@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
     name = "scale",
     mixinStandardHelpOptions = true,
     description = {
-      "Lets one supervisor of each contender in turn watch many idle primaries, and takes its",
-      "processor time, memory and the traffic it makes over a window of steady state. Anything",
-      "found down meanwhile is a false alarm, and makes the exit status 1."
+      "Lets one supervisor of each contender in turn watch many idle primaries, and takes its"
+          + " processor time, memory and the traffic it makes over a window of steady state. Anything"
+          + " found down meanwhile is a false alarm, and makes the exit status 1."
     })
 public final class ScaleBench implements Callable<Integer> {
 
