@@ -2,13 +2,10 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
-import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
@@ -20,7 +17,6 @@ import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
-import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
 
@@ -85,13 +81,17 @@ public final class Promotion {
           "too few still agree that the primary is down");
       return;
     }
-    if (!selecting.forced() && isNamedByMistake(ctx, primary)) {
+    if (!selecting.forced() && DemotedPrimary.isNamedByMistake(ctx, primary)) {
       giveUp(ctx, primary);
       return;
     }
     boolean mayRestore =
-        !selecting.forced() && primary.candidacy.isFirstAttempt() && !isOutdone(ctx, primary);
-    if (mayRestore && followsNobody(ctx, primary, primary.node()) && livesAsReplica(ctx, primary)) {
+        !selecting.forced()
+            && primary.candidacy.isFirstAttempt()
+            && !DemotedPrimary.isOutdone(ctx, primary);
+    if (mayRestore
+        && DemotedPrimary.followsNobody(ctx, primary, primary.node())
+        && DemotedPrimary.livesAsReplica(ctx, primary)) {
       restore(ctx, primary, "the primary still has its data, and is told to be one again");
       return;
     }
@@ -152,84 +152,16 @@ public final class Promotion {
 
   /** Whether a leader could do anything at this moment. */
   static boolean isPossible(Context ctx, WatchedPrimary primary) {
-    return (livesAsReplica(ctx, primary) && !belongsToOthers(ctx, primary))
-        || (!isNamedByMistake(ctx, primary)
+    return (DemotedPrimary.livesAsReplica(ctx, primary)
+            && !DemotedPrimary.belongsToOthers(ctx, primary))
+        || (!DemotedPrimary.isNamedByMistake(ctx, primary)
             && Lossless.isPossible(primary)
             && hasFitReplica(ctx, primary));
-  }
-
-  /**
-   * Whether a replica is further along the primary's stream than the primary, as after a restart.
-   */
-  private static boolean isOutdone(Context ctx, WatchedPrimary primary) {
-    DataNode node = primary.node();
-    return node.reportedRole == Role.REPLICA
-        && node.history.isPresent()
-        && primary.replicas().stream()
-            .filter(
-                r ->
-                    r.history.map(History::id).equals(node.history.map(History::id))
-                        && r.offset > node.offset)
-            .anyMatch(r -> ReplicaSelection.isFit(r, Situation.of(ctx, primary)));
   }
 
   private static boolean hasFitReplica(Context ctx, WatchedPrimary primary) {
     return ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
         .isPresent();
-  }
-
-  private static boolean livesAsReplica(Context ctx, WatchedPrimary primary) {
-    DataNode node = primary.node();
-    return node.reportedRole == Role.REPLICA
-        && !node.link.isSilent()
-        && node.hasInfoSince(ctx.now, ctx.tuning.of(Period.INFO_PERIOD))
-        && node.link.canSend(1)
-        && !wouldEraseData(ctx, primary);
-  }
-
-  /**
-   * Whether it has come back all but empty, so that replicas would lose their data by copying it.
-   */
-  private static boolean wouldEraseData(Context ctx, WatchedPrimary primary) {
-    DataNode node = primary.node();
-    Optional<String> stream = node.history.map(History::id);
-    return !ctx.release.isFirst()
-        && !node.replicationUp
-        && !wasPromotedIntoARing(node)
-        && node.keys.isPresent()
-        && primary.replicas().stream()
-            .filter(
-                r -> r.reportedRole == Role.REPLICA && !r.history.map(History::id).equals(stream))
-            .anyMatch(r -> r.keys.orElse(0) > 2 * node.keys.getAsLong());
-  }
-
-  /** Whether two orders crossed: it was promoted, and follows a node that follows it. */
-  private static boolean wasPromotedIntoARing(DataNode node) {
-    return node.history.filter(h -> h.forkedAt() >= 0).isPresent()
-        && node.follows
-            .flatMap(node.primary::replica)
-            .filter(r -> r.reportedRole == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
-            .flatMap(r -> r.follows)
-            .equals(Optional.of(node.address));
-  }
-
-  /**
-   * Whether it copies from a living server that is none of these: whoever had it watched named a
-   * replica, and its primary is elsewhere.
-   */
-  private static boolean belongsToOthers(Context ctx, WatchedPrimary primary) {
-    DataNode node = primary.node();
-    return !ctx.release.isFirst()
-        && node.replicationUp
-        && node.follows.filter(at -> !primary.has(primary.known(at))).isPresent();
-  }
-
-  /** A replica of such a one would become a second primary, beside the one that takes writes. */
-  private static boolean isNamedByMistake(Context ctx, WatchedPrimary primary) {
-    return !primary.node().hasLed
-        && primary.configEpoch.equals(Epoch.ZERO)
-        && belongsToOthers(ctx, primary)
-        && livesAsReplica(ctx, primary);
   }
 
   /**
@@ -238,13 +170,14 @@ public final class Promotion {
    */
   private static void giveUp(Context ctx, WatchedPrimary primary) {
     String why = "no replica is fit to be promoted";
-    if (livesAsReplica(ctx, primary) && belongsToOthers(ctx, primary)) {
+    if (DemotedPrimary.livesAsReplica(ctx, primary)
+        && DemotedPrimary.belongsToOthers(ctx, primary)) {
       Endpoint other = ctx.spoken(primary.node().follows.orElseThrow());
       abort(ctx, primary, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
       ctx.announce(
           Notices.primary(
               Level.WARNING, "+monitors-slave", primary, " of " + Notices.words(other)));
-    } else if (livesAsReplica(ctx, primary)) {
+    } else if (DemotedPrimary.livesAsReplica(ctx, primary)) {
       restore(ctx, primary, why + "; the primary is told to be one again");
     } else {
       abort(ctx, primary, "-failover-abort-no-good-slave", why);
@@ -256,18 +189,6 @@ public final class Promotion {
     abort(ctx, primary, "-failover-abort-no-good-slave", why);
     ctx.announce(Notices.primary(Level.WARNING, "+restore-master", primary));
     sendPromotion(ctx, primary, primary.node(), false);
-  }
-
-  /**
-   * Whether a node was made a replica of one that is gone, so that it still has what it had as a
-   * primary. Redis Sentinel does that to a replica that it saw as a primary before its promotion.
-   */
-  static boolean followsNobody(Context ctx, WatchedPrimary primary, DataNode node) {
-    return !ctx.release.isFirst()
-        && node.reportedRole == Role.REPLICA
-        && !node.replicationUp
-        && primary.nodes().stream()
-            .anyMatch(n -> n.isDown() && node.follows.equals(Optional.of(n.address)));
   }
 
   private static void order(Context ctx, WatchedPrimary primary, Ordering ordering, Agenda agenda) {

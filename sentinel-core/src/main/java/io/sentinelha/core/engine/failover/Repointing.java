@@ -97,7 +97,7 @@ public final class Repointing {
   private static void undone(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     DataNode promoted = stage.promoted();
     boolean restorable =
-        Promotion.followsNobody(ctx, primary, promoted) && promoted.link.canSend(1);
+        DemotedPrimary.followsNobody(ctx, primary, promoted) && promoted.link.canSend(1);
     primary.observer.saved();
     ctx.announce(Notices.primary(Level.WARNING, "+failover-end-undone", primary));
     finish(ctx, primary, stage);

@@ -1,0 +1,97 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Epoch;
+import java.util.Optional;
+
+/** A primary that lives but says that it is a replica: whether it may get its role back. */
+final class DemotedPrimary {
+
+  private DemotedPrimary() {}
+
+  /**
+   * Whether a replica is further along the primary's stream than the primary, as after a restart.
+   */
+  static boolean isOutdone(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    return node.reportedRole == Role.REPLICA
+        && node.history.isPresent()
+        && primary.replicas().stream()
+            .filter(
+                r ->
+                    r.history.map(History::id).equals(node.history.map(History::id))
+                        && r.offset > node.offset)
+            .anyMatch(r -> ReplicaSelection.isFit(r, Situation.of(ctx, primary)));
+  }
+
+  static boolean livesAsReplica(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    return node.reportedRole == Role.REPLICA
+        && !node.link.isSilent()
+        && node.hasInfoSince(ctx.now, ctx.tuning.of(Period.INFO_PERIOD))
+        && node.link.canSend(1)
+        && !wouldEraseData(ctx, primary);
+  }
+
+  /**
+   * Whether it has come back all but empty, so that replicas would lose their data by copying it.
+   */
+  private static boolean wouldEraseData(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    Optional<String> stream = node.history.map(History::id);
+    return !ctx.release.isFirst()
+        && !node.replicationUp
+        && !wasPromotedIntoARing(node)
+        && node.keys.isPresent()
+        && primary.replicas().stream()
+            .filter(
+                r -> r.reportedRole == Role.REPLICA && !r.history.map(History::id).equals(stream))
+            .anyMatch(r -> r.keys.orElse(0) > 2 * node.keys.getAsLong());
+  }
+
+  /** Whether two orders crossed: it was promoted, and follows a node that follows it. */
+  private static boolean wasPromotedIntoARing(DataNode node) {
+    return node.history.filter(h -> h.forkedAt() >= 0).isPresent()
+        && node.follows
+            .flatMap(node.primary::replica)
+            .filter(r -> r.reportedRole == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
+            .flatMap(r -> r.follows)
+            .equals(Optional.of(node.address));
+  }
+
+  /**
+   * Whether it copies from a living server that is none of these: whoever had it watched named a
+   * replica, and its primary is elsewhere.
+   */
+  static boolean belongsToOthers(Context ctx, WatchedPrimary primary) {
+    DataNode node = primary.node();
+    return !ctx.release.isFirst()
+        && node.replicationUp
+        && node.follows.filter(at -> !primary.has(primary.known(at))).isPresent();
+  }
+
+  /** A replica of such a one would become a second primary, beside the one that takes writes. */
+  static boolean isNamedByMistake(Context ctx, WatchedPrimary primary) {
+    return !primary.node().hasLed
+        && primary.configEpoch.equals(Epoch.ZERO)
+        && belongsToOthers(ctx, primary)
+        && livesAsReplica(ctx, primary);
+  }
+
+  /**
+   * Whether a node was made a replica of one that is gone, so that it still has what it had as a
+   * primary. Redis Sentinel does that to a replica that it saw as a primary before its promotion.
+   */
+  static boolean followsNobody(Context ctx, WatchedPrimary primary, DataNode node) {
+    return !ctx.release.isFirst()
+        && node.reportedRole == Role.REPLICA
+        && !node.replicationUp
+        && primary.nodes().stream()
+            .anyMatch(n -> n.isDown() && node.follows.equals(Optional.of(n.address)));
+  }
+}
