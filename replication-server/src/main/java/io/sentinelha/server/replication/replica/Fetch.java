@@ -23,6 +23,7 @@ public final class Fetch implements MasterLinkOwner {
   private static final Logger log = LoggerFactory.getLogger(Fetch.class);
 
   private final Upstream upstream;
+  private final Connector connector;
   private final OwnParts parts;
   private final Standing standing;
   private final Engine engine;
@@ -31,8 +32,9 @@ public final class Fetch implements MasterLinkOwner {
   private long wanted;
   private long notBeforeMillis;
 
-  Fetch(Upstream upstream, OwnParts parts, Standing standing, Engine engine) {
+  Fetch(Upstream upstream, Connector connector, OwnParts parts, Standing standing, Engine engine) {
     this.upstream = upstream;
+    this.connector = connector;
     this.parts = parts;
     this.standing = standing;
     this.engine = engine;
@@ -54,7 +56,7 @@ public final class Fetch implements MasterLinkOwner {
     if (link == null && parts.history().offset() < wanted && engine.now() >= notBeforeMillis) {
       log.info("fetching offsets {} to {} from {}", parts.history().offset(), wanted, source);
       notBeforeMillis = engine.now() + Retries.SECOND;
-      link = upstream.dial(from, this, false);
+      link = connector.dial(from, this, false);
     }
   }
 
@@ -91,7 +93,7 @@ public final class Fetch implements MasterLinkOwner {
 
   @Override
   public void introduce(Handshake handshake) {
-    Introduction.say(handshake, parts.settings(), upstream.ownPort());
+    connector.introduce(handshake);
     handshake.say(true, "REPLCONF", OPTION, Long.toString(upstream.fencing().epoch()));
   }
 

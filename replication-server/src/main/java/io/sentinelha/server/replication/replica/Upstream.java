@@ -1,6 +1,5 @@
 package io.sentinelha.server.replication.replica;
 
-import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
@@ -37,10 +36,10 @@ public final class Upstream implements MasterLinkOwner {
   private final MissedCommand missedCommand;
   private final Standing standing;
   private final Fencing fencing;
+  private final Connector connector;
   private final Fetch fetch;
   private final Retries retries;
   private final ReplicaCommands commands;
-  private @Nullable Dialer dialer;
   private @Nullable Executor helper;
   private @Nullable MasterLink link;
 
@@ -62,7 +61,8 @@ public final class Upstream implements MasterLinkOwner {
     this.missedCommand = new MissedCommand(engine);
     this.retries = new Retries(engine);
     this.fencing = new Fencing(parts.persistence());
-    this.fetch = new Fetch(this, parts, standing, engine);
+    this.connector = new Connector(parts, standing, engine);
+    this.fetch = new Fetch(this, connector, parts, standing, engine);
     this.commands = new ReplicaCommands(parts, this);
     this.failover = new Failover(engine, parts.history(), parts.replicas(), this);
   }
@@ -85,13 +85,13 @@ public final class Upstream implements MasterLinkOwner {
    * @param other a thread that reads and unpacks dumps, and does nothing else
    */
   public void connectBy(Dialer means, Executor other) {
-    dialer = means;
+    connector.use(means);
     helper = other;
   }
 
   /** The end of the server. */
   public void close() {
-    dialer = null;
+    connector.use(null);
     drop();
   }
 
@@ -299,7 +299,7 @@ public final class Upstream implements MasterLinkOwner {
   private void connect() {
     Master master = replicaOf.master();
     if (master == null
-        || dialer == null
+        || !connector.isOpen()
         || link != null
         || fencing.isUp()
         || engine.keys().isLoading()
@@ -308,40 +308,16 @@ public final class Upstream implements MasterLinkOwner {
     }
     retries.began();
     log.info("Connecting to MASTER {}:{}", master.host(), master.port());
-    link = dial(master, this, handsOver && standing.mayGoOn());
+    link = connector.dial(master, this, handsOver && standing.mayGoOn());
     log.info("MASTER <-> REPLICA sync started");
-  }
-
-  /** Asks a server for its stream from where our data end; null when this server is ending. */
-  @Nullable MasterLink dial(Master master, MasterLinkOwner owner, boolean asksToTakeOver) {
-    Dialer means = dialer;
-    if (means == null) {
-      return null;
-    }
-    MasterLink next =
-        new MasterLink(
-            engine, parts.history(), parts.stream(), owner, standing.id(), asksToTakeOver);
-    Dialer.Route route =
-        new Dialer.Route(
-            master.host(),
-            master.port(),
-            parts.settings().tls.value(),
-            parts.settings().sourceAddress.value());
-    next.open(means.dial(route, next));
-    return next;
   }
 
   // --- What comes of the link ---
 
   @Override
   public void introduce(Handshake handshake) {
-    Introduction.say(handshake, parts.settings(), ownPort());
+    connector.introduce(handshake);
     lostWrites.tell(handshake, standing, parts.history());
-  }
-
-  int ownPort() {
-    Setting tlsPort = parts.settings().tls.value() ? engine.settings().find("tls-port") : null;
-    return tlsPort == null ? engine.port() : Integer.parseInt(tlsPort.get());
   }
 
   @Override

@@ -1,0 +1,75 @@
+package io.sentinelha.server.replication.replica;
+
+import io.sentinelha.resp.config.Setting;
+import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.replica.ReplicaOf.Master;
+import io.sentinelha.server.replication.stream.ReplicationSettings;
+import io.sentinelha.server.replication.wire.Dialer;
+import org.jspecify.annotations.Nullable;
+
+/** Opens links to a master, or to a replica that has more, and says who we are. */
+final class Connector {
+
+  private final OwnParts parts;
+  private final Standing standing;
+  private final Engine engine;
+  private @Nullable Dialer dialer;
+
+  Connector(OwnParts parts, Standing standing, Engine engine) {
+    this.parts = parts;
+    this.standing = standing;
+    this.engine = engine;
+  }
+
+  /** Null at the end of the server. */
+  void use(@Nullable Dialer means) {
+    dialer = means;
+  }
+
+  boolean isOpen() {
+    return dialer != null;
+  }
+
+  /** Asks a server for its stream from where our data end; null when this server is ending. */
+  @Nullable MasterLink dial(Master master, MasterLinkOwner owner, boolean asksToTakeOver) {
+    Dialer means = dialer;
+    if (means == null) {
+      return null;
+    }
+    MasterLink next =
+        new MasterLink(
+            engine, parts.history(), parts.stream(), owner, standing.id(), asksToTakeOver);
+    Dialer.Route route =
+        new Dialer.Route(
+            master.host(),
+            master.port(),
+            parts.settings().tls.value(),
+            parts.settings().sourceAddress.value());
+    next.open(means.dial(route, next));
+    return next;
+  }
+
+  /** What a replica says of itself before it asks for the stream. */
+  void introduce(Handshake handshake) {
+    ReplicationSettings settings = parts.settings();
+    String password = settings.masterAuth.value();
+    String user = settings.masterUser.value();
+    if (!password.isEmpty() && !user.isEmpty()) {
+      handshake.say(true, "AUTH", user, password);
+    } else if (!password.isEmpty()) {
+      handshake.say(true, "AUTH", password);
+    }
+    long announced = settings.announcePort.value();
+    long port = announced == 0 ? ownPort() : announced;
+    handshake.say(false, "REPLCONF", "listening-port", Long.toString(port));
+    if (!settings.announceIp.value().isEmpty()) {
+      handshake.say(false, "REPLCONF", "ip-address", settings.announceIp.value());
+    }
+    handshake.say(false, "REPLCONF", "capa", "eof", "capa", "psync2");
+  }
+
+  private int ownPort() {
+    Setting tlsPort = parts.settings().tls.value() ? engine.settings().find("tls-port") : null;
+    return tlsPort == null ? engine.port() : Integer.parseInt(tlsPort.get());
+  }
+}
