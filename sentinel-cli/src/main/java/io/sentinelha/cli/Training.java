@@ -10,6 +10,8 @@ import io.sentinelha.server.rehearsal.Rehearsal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,9 +101,18 @@ final class Training {
     try (ServerProcess trainee =
         start(Main.class, "server", "s.conf", "--unixsocket", socket.toString(), "--save", "")) {
       Await.until(
-          "the server listens", PATIENCE_MILLIS, () -> !trainee.isAlive() || Files.exists(socket));
+          "the server listens", PATIENCE_MILLIS, () -> !trainee.isAlive() || answers(socket));
       Rehearsal.main(new String[] {socket.toString()});
       requireSuccess(trainee, trainee.terminate(PATIENCE_SECONDS));
+    }
+  }
+
+  /** The file is there a moment before anybody listens. */
+  private static boolean answers(Path socket) {
+    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
+      return channel.isConnected();
+    } catch (IOException e) {
+      return false;
     }
   }
 
