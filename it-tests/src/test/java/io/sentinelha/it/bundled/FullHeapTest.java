@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,21 +29,21 @@ final class FullHeapTest {
   private ServerProcess server;
   private RespClient client;
 
+  @BeforeEach
+  void startWithoutFiles() throws IOException {
+    start("no");
+  }
+
   @AfterEach
   void stop() throws IOException {
-    if (client != null) {
-      client.close();
-    }
-    if (server != null) {
-      server.close();
-    }
+    client.close();
+    server.close();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {4_000, 16_000}) // Outside the heap, and on it.
   void writesAreRefusedAndWhatIsThereIsServed(int bytes) throws Exception {
     String value = "x".repeat(bytes);
-    start("no");
     assertThat(ask("EVAL", "local t = {} for i = 1, 1e9 do t[i] = ARGV[1] .. i end", "0", value))
         .contains("not enough memory");
     assertThat(ask("SETRANGE", "huge", "400000000", "x")).startsWith("OOM");
@@ -64,7 +65,6 @@ final class FullHeapTest {
     byte[] noise = new byte[7_500]; // A dump cannot compress it.
     new SplittableRandom(1).nextBytes(noise);
     String member = Base64.getEncoder().encodeToString(noise);
-    start("no");
     for (int i = 0; i < 8_000; i++) {
       ask("SADD", "set", i + member);
       ask("GEOADD", "places", "1", "1", i + member);
@@ -120,7 +120,6 @@ final class FullHeapTest {
   @Test
   void aStreamOfLargeEntriesIsRefusedInTime() throws Exception {
     String value = "x".repeat(10_000);
-    start("no");
     int entries = 0;
     while (!ask("XADD", "s", "*", "f", value).startsWith("OOM")) {
       entries++;
@@ -147,7 +146,6 @@ final class FullHeapTest {
   void aFullStreamIsReadOnlyAsFastAsItIsAcknowledged() throws Exception {
     String fill = "for i = 1, 2000 do redis.call('xadd', 's', '*', 'f', ARGV[1]) end return 'OK'";
     String[] some = "XREADGROUP GROUP g c COUNT 1000 STREAMS s >".split(" ");
-    start("no");
     ask("XGROUP", "CREATE", "s", "g", "0", "MKSTREAM");
     while (ask("EVAL", fill, "0", "v".repeat(400)).equals("OK")) {}
     assertThat(ask("XREADGROUP", "GROUP", "g", "c", "STREAMS", "s", ">")).startsWith("OOM");
@@ -167,7 +165,6 @@ final class FullHeapTest {
 
   @Test
   void roomIsAskedForAllStreamsOfAReadTogether() throws Exception {
-    start("no");
     List<String> keys = IntStream.range(0, 100).mapToObj(i -> "s" + i).toList();
     for (String key : keys) {
       ask("XGROUP", "CREATE", key, "g", "0", "MKSTREAM");
@@ -200,6 +197,8 @@ final class FullHeapTest {
     assertThat(replies.get(1)).contains("excessive nesting");
     assertThat(replies.get(2)).contains("nested too deeply");
     assertThat(replies.get(3)).contains("not enough memory");
+    stop();
+    start("no");
     assertThat(
             afterScripts(
                     "local f, t = loadstring('return {' .. ('1,'):rep(2e5) .. '}'), {}"
@@ -210,7 +209,6 @@ final class FullHeapTest {
 
   /** What each script replies. */
   private List<String> afterScripts(String... scripts) throws Exception {
-    start("no");
     List<String> replies = new ArrayList<>();
     for (String script : scripts) {
       replies.add(ask("EVAL", script, "0"));
@@ -221,6 +219,7 @@ final class FullHeapTest {
   @Test
   void tooMuchAtOnceIsRefused() throws Exception {
     String value = "x".repeat(100_000);
+    stop();
     start("yes");
     assertThat(ask("EVAL", "while true do redis.call('set', 'k', ARGV[1]) end", "0", value))
         .startsWith("OOM too much at once");
@@ -239,7 +238,6 @@ final class FullHeapTest {
   }
 
   private void start(String appends) throws IOException {
-    stop();
     int port = Ports.free(1).get(0);
     List<String> command =
         List.of(
