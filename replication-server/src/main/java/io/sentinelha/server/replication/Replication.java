@@ -82,6 +82,7 @@ public final class Replication implements CommandFamily {
         .propagation(own);
     Acknowledgements acks = new Acknowledgements(engine, own);
     SyncedWrites synced = new SyncedWrites(engine, settings, stream, history, replicas, acks);
+    upstream.confirmsBy(synced::confirmed);
     SyncCommands commands =
         new SyncCommands(engine, history, stream, replicas, fullSyncs, upstream, failover, synced);
     registry

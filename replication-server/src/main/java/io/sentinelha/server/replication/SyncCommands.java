@@ -76,6 +76,11 @@ final class SyncCommands {
       }
       if (args.is(i, LostWrites.OPTION)) {
         checkHistory(args.text(i + 1));
+      } else if (args.is(i, LostWrites.INHERITED)) {
+        // One that was promoted has what it was chosen with, be it less by an operator's order.
+        if (synced.isOn() && !upstream.wasPromoted()) {
+          checkHistory(args.text(i + 1));
+        }
       } else {
         option(announcement(call.client()), args, i);
       }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Where writes wait for replicas, a master that came back without some of them is not followed, and
@@ -91,5 +93,43 @@ final class LostWritesTest {
     }
     assertThat(master.line("REPLCONF history " + claim)).isEqualTo("+OK\r\n");
     assertThat(master.line("REPLCONF history " + claim + "000")).startsWith("-LOSTWRITES");
+  }
+
+  /** As in a failover: the other replica is fenced, and then told whom to follow. */
+  @ParameterizedTest
+  @CsvSource({"empty, fenced", "empty, former", "heir, fenced", "heir, former"})
+  void aSuccessorThatIsRestartedAtOnceMustHaveKeptEverything(String files, String who)
+      throws Exception {
+    Node heir = Node.ours(folder.resolve("heir"), SYNCED);
+    int port = heir.port();
+    try (heir) {
+      heir.follow(master).caughtUpWith(master);
+      replica.line("REPLICATION FENCE 1");
+      heir.line("REPLICAOF NO ONE");
+    }
+    Node follower = who.equals("fenced") ? replica : master;
+    follower.follow(port);
+
+    try (Node again = Node.ours(port, folder.resolve(files), SYNCED)) {
+      if (files.equals("empty")) {
+        again.line("DEBUG POPULATE 3");
+        Node.until(() -> follower.info("master_lost_writes").equals("1"));
+        assertThat(follower.line("GET k")).isEqualTo("$1\r\nv\r\n");
+        follower.follow(port);
+      }
+      assertThat(follower.linked().digest()).isEqualTo(again.digest());
+    }
+  }
+
+  @Test
+  void aFencedReplicaFollowsOneThatWasPromotedWithLess() throws Exception {
+    try (Node heir = Node.ours(folder.resolve("heir"), SYNCED)) {
+      heir.follow(master).caughtUpWith(master);
+      heir.line("REPLICAOF NO ONE");
+      master.line("SET late v");
+      replica.line("REPLICATION FENCE 1");
+
+      assertThat(replica.follow(heir).linked().line("EXISTS late")).isEqualTo(":0\r\n");
+    }
   }
 }

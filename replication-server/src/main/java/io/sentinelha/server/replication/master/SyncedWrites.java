@@ -118,6 +118,15 @@ public final class SyncedWrites implements ReplyGate {
     }
   }
 
+  /** Up to where enough replicas have everything; 0 without sync-replicas. */
+  public long confirmed() {
+    return confirmed;
+  }
+
+  public boolean isOn() {
+    return settings.syncReplicas.value() > 0;
+  }
+
   /** Whether clients have relied on this master's data for long. */
   public boolean isEstablished() {
     return engine.now() - firstConfirmedMillis >= ESTABLISHED_MILLIS;

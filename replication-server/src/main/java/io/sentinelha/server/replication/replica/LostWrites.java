@@ -6,6 +6,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,9 @@ public final class LostWrites {
   /** The option of REPLCONF, and how the master's refusal begins. */
   public static final String OPTION = "history";
 
+  /** The same from a replica that has never followed this master, which succeeds the one before. */
+  public static final String INHERITED = "inherited";
+
   public static final String CODE = "LOSTWRITES";
 
   private static final Logger log = LoggerFactory.getLogger(LostWrites.class);
@@ -32,6 +36,9 @@ public final class LostWrites {
 
   /** Whether the stream of this master has flowed since we were told to follow it. */
   private boolean hasFollowed;
+
+  /** What the master that we were told to follow had when it was promoted; null if unknown. */
+  private @Nullable String inherited;
 
   private boolean refused;
 
@@ -45,14 +52,24 @@ public final class LostWrites {
     return refused;
   }
 
+  /**
+   * The next master must have this history up to an offset. It may be restarted before we have
+   * reached it for the first time, and come back with less.
+   */
+  void inherit(History history, long offset) {
+    inherited = history.id() + ":" + offset;
+  }
+
   /** REPLICAOF was given, or we are a master. */
   void forget() {
+    inherited = null;
     hasFollowed = false;
     refused = false;
   }
 
   /** The stream flows. */
   void flows() {
+    inherited = null;
     hasFollowed = true;
     refused = false;
   }
@@ -61,6 +78,8 @@ public final class LostWrites {
   void tell(Handshake handshake, Standing standing, History history) {
     if (settings.syncReplicas.value() > 0 && hasFollowed && standing.mayGoOn()) {
       handshake.say(false, "REPLCONF", OPTION, history.id() + ":" + history.offset());
+    } else if (inherited != null) {
+      handshake.say(false, "REPLCONF", INHERITED, inherited);
     }
   }
 

@@ -12,6 +12,7 @@ import io.sentinelha.server.replication.wire.IncomingDump;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +46,12 @@ public final class Upstream implements MasterLinkOwner {
 
   /** Whether the master is to be told that it becomes one. */
   private boolean handsOver;
+
+  /** Whether this process was made a master, and did not begin as one. */
+  private boolean wasPromoted;
+
+  /** Up to where clients were told that replicas have their writes. */
+  private LongSupplier confirmed = () -> 0;
 
   private long lastSecondMillis;
   private long downSinceMillis;
@@ -89,6 +96,11 @@ public final class Upstream implements MasterLinkOwner {
     helper = other;
   }
 
+  /** Gives it what it must not lose when it is a master no longer. */
+  public void confirmsBy(LongSupplier offset) {
+    confirmed = offset;
+  }
+
   /** The end of the server. */
   public void close() {
     connector.use(null);
@@ -104,6 +116,10 @@ public final class Upstream implements MasterLinkOwner {
 
   boolean isReplica() {
     return engine.isReplica();
+  }
+
+  public boolean wasPromoted() {
+    return wasPromoted;
   }
 
   /** Whether the stream of the master arrives. */
@@ -190,6 +206,7 @@ public final class Upstream implements MasterLinkOwner {
   void follow(Master master) {
     boolean wasMaster = !engine.isReplica();
     drop();
+    long owed = wasMaster ? confirmed.getAsLong() : owedAsReplica(master);
     for (Client client : engine.blocking().all()) {
       if (!engine.ending().isAwaitedBy(client)) {
         engine.blocking().unblock(client, UNBLOCKED);
@@ -205,7 +222,16 @@ public final class Upstream implements MasterLinkOwner {
     retries.reset();
     emptyMasters.ordered();
     lostWrites.forget();
+    if (owed > 0) {
+      lostWrites.inherit(parts.history(), owed);
+    }
     connectSoon();
+  }
+
+  /** Whoever fenced us has promoted nobody who has less. The same order twice lets the data go. */
+  private long owedAsReplica(Master next) {
+    boolean isMeant = lostWrites.hasRefused() && next.sameAs(replicaOf.master());
+    return fencing.isUp() && standing.mayGoOn() && !isMeant ? parts.history().offset() : 0;
   }
 
   /** We are a master from here on; the history goes on under a new id. */
@@ -216,6 +242,7 @@ public final class Upstream implements MasterLinkOwner {
     drop();
     fencing.lift();
     replicaOf.master(null);
+    wasPromoted = true;
     handsOver = false;
     downSinceMillis = 0;
     emptyMasters.forget();
