@@ -54,7 +54,9 @@ public final class Repointing {
       return; // The stage is entered anew and looked at again.
     }
     expire(ctx, primary, agenda);
-    if (timeIsUp) {
+    if (hasLostWrites(primary, stage)) {
+      primary.touch(); // It is failed over in its turn.
+    } else if (timeIsUp) {
       primary.observer.timeIsUp();
       pointTheRest(ctx, primary, stage);
       ctx.announce(Notices.primary(Level.WARNING, "+failover-end-for-timeout", primary));
@@ -66,6 +68,15 @@ public final class Repointing {
     }
     ctx.announce(Notices.primary(Level.WARNING, "+failover-end", primary));
     finish(ctx, primary, stage);
+  }
+
+  /**
+   * Whether the new primary was restarted and lacks what a replica has. That one will never follow,
+   * unless it is told once more, which would erase its data.
+   */
+  private static boolean hasLostWrites(WatchedPrimary primary, Reconfiguring stage) {
+    return primary.replicas().stream()
+        .anyMatch(r -> r.keepsMore && r.follows.equals(Optional.of(stage.promoted().address)));
   }
 
   /**

@@ -45,6 +45,26 @@ final class LosslessTest {
     assertThat(trio.subject.view().currentEpoch().value()).isEqualTo(7);
   }
 
+  @Test
+  void aReplicaThatKeepsMoreThanTheNewPrimaryIsNotToldOnceMore() {
+    Trio.REPLICAS.forEach(replica -> answer(replica, FenceOutcome.FENCED, 1));
+    trio.pass(200, Trio.UNLINKED, () -> {});
+    String refusing =
+        "role:slave\r\nmaster_host:10.0.0.2\r\nmaster_port:6379\r\nmaster_link_status:down"
+            + "\r\nmaster_lost_writes:1";
+    for (int i = 0; i < 5; i++) {
+      trio.pong(Trio.FIRST, Event.PingReply.PONG);
+      trio.subject.tell(Trio.FIRST, "role:master");
+      trio.subject.pass(100);
+    }
+    assertThat(trio.events()).contains("+slave-reconf-sent").doesNotContain("+switch-master");
+
+    trio.subject.tell(Trio.SECOND, refusing);
+    trio.subject.pass(100);
+
+    assertThat(trio.events()).contains("+switch-master").doesNotContain("+slave-reconf-sent-be");
+  }
+
   private void answer(Endpoint replica, FenceOutcome outcome, long epoch) {
     Effect.Open open = trio.subject.channel(replica);
     trio.subject.feed(new Event.FenceAnswered(open.link(), open.attempt(), outcome, epoch, 1_000));
