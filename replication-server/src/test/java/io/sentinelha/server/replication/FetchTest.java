@@ -23,6 +23,7 @@ final class FetchTest {
   void oneIsFencedEarlierThanTheOther() throws Exception {
     master = Node.ours(folder.resolve("master"));
     ahead = Node.ours(folder.resolve("ahead"), "--repl-backlog-size", "16kb").follow(master);
+    ahead.line("CONFIG SET replica-serve-stale-data no repl-diskless-sync-delay 3600");
     behind = Node.ours(folder.resolve("behind")).follow(master);
     ahead.linked();
     behind.linked();
@@ -90,12 +91,42 @@ final class FetchTest {
     String id = ahead.info("master_replid");
     long end = ahead.number("slave_repl_offset");
 
+    ahead.line("CONFIG SET replica-serve-stale-data yes");
     ahead.line("REPLCONF fenced 4");
     assertThat(ahead.line("PSYNC " + id + " " + end)).contains("not fenced in epoch 4");
     ahead.line("REPLCONF fenced 5");
     for (String sync : List.of("PSYNC " + id + " " + (end + 2), "PSYNC ? -1", "SYNC")) {
       assertThat(ahead.line(sync)).contains("does not have all that the caller has");
     }
+  }
+
+  @Test
+  void aFailureIsToldUntilTheNextEpoch() throws Exception {
+    write(1);
+    ahead.line("CONFIG SET requirepass secret");
+
+    Node.until(() -> fetch(5).startsWith("-ERR fetching from 127.0.0.1:" + ahead.port()));
+
+    behind.line("CONFIG SET masterauth secret");
+    assertThat(fetch(5)).contains("NOAUTH");
+    ahead.line("REPLICATION FENCE 6");
+    behind.line("REPLICATION FENCE 6");
+    assertThat(fetch(6)).isEqualTo("+OK\r\n");
+    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+  }
+
+  @Test
+  void aLongCopyOutlivesTheLeaderThatOrderedIt() throws Exception {
+    write(1000);
+    ahead.line("CONFIG SET rdb-key-save-delay 500000");
+    fetch(5);
+    Node.until(() -> ahead.number("sync_full") == 1);
+
+    ahead.line("REPLICATION FENCE 6");
+    behind.line("REPLICATION FENCE 6");
+
+    Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
+    assertThat(ahead.number("sync_full")).isEqualTo(1);
   }
 
   private void write(int count) throws Exception {

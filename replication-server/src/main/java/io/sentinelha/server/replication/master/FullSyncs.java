@@ -114,6 +114,7 @@ public final class FullSyncs {
     boolean due =
         !streams
             || doWritesWait()
+            || waiting.stream().anyMatch(replica -> replica.announced().fencedIn != 0)
             || (most > 0 && waiting.size() >= most)
             || engine.now() - since >= 1000 * settings.disklessDelay.value();
     if (due) {

@@ -1,6 +1,5 @@
 package io.sentinelha.server.replication.replica;
 
-import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.persist.load.SideLoad;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
@@ -20,32 +19,42 @@ public final class Fetch implements MasterLinkOwner {
   /** The option of REPLCONF by which the other replica is told the epoch. */
   public static final String OPTION = "fenced";
 
+  /** The leader waits meanwhile, and may have another replica to try. */
+  private static final long GREETING_MILLIS = 5000;
+
   private static final Logger log = LoggerFactory.getLogger(Fetch.class);
 
   private final Upstream upstream;
   private final Connector connector;
   private final OwnParts parts;
   private final Standing standing;
-  private final Engine engine;
   private @Nullable MasterLink link;
   private String source = "";
   private long wanted;
-  private long notBeforeMillis;
 
-  Fetch(Upstream upstream, Connector connector, OwnParts parts, Standing standing, Engine engine) {
+  /** The epoch in which an attempt has failed, and why. */
+  private long failedIn;
+
+  private String failure = "";
+
+  Fetch(Upstream upstream, Connector connector, OwnParts parts, Standing standing) {
     this.upstream = upstream;
     this.connector = connector;
     this.parts = parts;
     this.standing = standing;
-    this.engine = engine;
   }
 
-  /** Whether it is known exactly where our data end, so that more can be put behind them. */
-  boolean isPossible() {
-    return standing.mayGoOn() && upstream.isExact();
+  /** Why nothing can be fetched in the epoch of our fence; null if it can. */
+  @Nullable String obstacle() {
+    if (failedIn == upstream.fencing().epoch()) {
+      return failure;
+    }
+    return standing.mayGoOn() && upstream.isExact()
+        ? null
+        : "this replica does not know exactly where its data end";
   }
 
-  /** Begins unless it is under way, or has failed just now: the order is repeated until done. */
+  /** Begins unless it is under way: the order is repeated until it is done. */
   void begin(Master from, long offset) {
     String name = from.host() + ":" + from.port();
     if (!name.equals(source)) {
@@ -53,9 +62,8 @@ public final class Fetch implements MasterLinkOwner {
     }
     source = name;
     wanted = offset;
-    if (link == null && parts.history().offset() < wanted && engine.now() >= notBeforeMillis) {
+    if (link == null && parts.history().offset() < wanted) {
       log.info("fetching offsets {} to {} from {}", parts.history().offset(), wanted, source);
-      notBeforeMillis = engine.now() + Retries.SECOND;
       link = connector.dial(from, this, false);
     }
   }
@@ -71,7 +79,9 @@ public final class Fetch implements MasterLinkOwner {
       log.info("fetched all that {} has, up to offset {}", source, parts.history().offset());
       end();
     } else if (current != null) {
-      current.tick(Retries.SECOND * parts.settings().timeout.value());
+      boolean greets =
+          current.stage() == LinkStage.CONNECTING || current.stage() == LinkStage.HANDSHAKE;
+      current.tick(greets ? GREETING_MILLIS : Retries.SECOND * parts.settings().timeout.value());
     }
   }
 
@@ -84,7 +94,6 @@ public final class Fetch implements MasterLinkOwner {
   }
 
   void end() {
-    notBeforeMillis = 0;
     MasterLink current = link;
     if (current != null) {
       current.end();
@@ -132,8 +141,10 @@ public final class Fetch implements MasterLinkOwner {
     if (refusal != null) {
       upstream.missedCommand().refused(refusal, source);
     }
-    if (loss != Loss.ENDED) {
-      log.warn("fetching from {} failed: {}", source, why);
+    if (loss != Loss.ENDED && parts.history().offset() < wanted) {
+      failedIn = upstream.fencing().epoch();
+      failure = "fetching from " + source + " failed: " + Handshake.shown(why);
+      log.warn("{}", failure);
     }
   }
 }

@@ -106,7 +106,8 @@ final class Handshake {
         line.startsWith("-NOAUTH")
             || line.startsWith("-NOPERM")
             || line.startsWith("-ERR operation not permitted");
-    if (!line.startsWith("+") && !asksForPassword) {
+    // A replica that serves no stale data may give the end of its stream all the same.
+    if (!line.startsWith("+") && !asksForPassword && !line.startsWith("-MASTERDOWN")) {
       fail("Error reply to PING from master: '" + shown(line) + "'");
       return;
     }
@@ -149,7 +150,9 @@ final class Handshake {
       full(line.split(" ", -1));
     } else if (line.startsWith("+CONTINUE")) {
       partial(line);
-    } else if (line.startsWith("-NOMASTERLINK") || line.startsWith("-LOADING")) {
+    } else if (line.startsWith("-NOMASTERLINK")
+        || line.startsWith("-LOADING")
+        || line.startsWith("-MASTERDOWN")) {
       partner.later(
           "Master is currently unable to PSYNC but should be in the future: " + shown(line));
     } else if (handsOver) {

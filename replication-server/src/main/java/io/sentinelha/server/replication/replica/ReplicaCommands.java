@@ -10,6 +10,7 @@ import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Executor;
 import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.replication.master.Announcement;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.stream.History;
 import java.io.IOException;
@@ -63,9 +64,15 @@ final class ReplicaCommands {
     return upstream.isReplica()
             && !parts.settings().serveStale.value()
             && !upstream.isLinkUp()
+            && !fetches(client, command)
             && !Executor.has(client, command, CommandFlag.STALE)
         ? STALE
         : null;
+  }
+
+  private static boolean fetches(Client client, Command command) {
+    Announcement said = client.attachment(Announcement.class);
+    return said != null && said.fencedIn != 0 && command.name().equals("psync");
   }
 
   /** REPLICAOF host port, REPLICAOF NO ONE. */
@@ -174,8 +181,9 @@ final class ReplicaCommands {
     if (!upstream.fencing().isUp() || epoch != upstream.fencing().epoch()) {
       throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
     }
-    if (!upstream.fetch().isPossible()) {
-      throw CommandError.of("ERR this replica does not know exactly where its data end");
+    String obstacle = upstream.fetch().obstacle();
+    if (obstacle != null) {
+      throw CommandError.of("ERR " + obstacle);
     }
     upstream.fetch().begin(source, offset);
     call.reply().ok();

@@ -69,7 +69,7 @@ public final class Upstream implements MasterLinkOwner {
     this.retries = new Retries(engine);
     this.fencing = new Fencing(parts.persistence());
     this.connector = new Connector(parts, standing, engine);
-    this.fetch = new Fetch(this, connector, parts, standing, engine);
+    this.fetch = new Fetch(this, connector, parts, standing);
     this.commands = new ReplicaCommands(parts, this);
     this.failover = new Failover(engine, parts.history(), parts.replicas(), this);
   }
@@ -271,7 +271,7 @@ public final class Upstream implements MasterLinkOwner {
    */
   void fence(long epoch) throws IOException {
     fencing.raise(epoch);
-    drop();
+    dropMaster(); // A fetch goes on: it may take longer than one leader waits.
     log.warn(
         "fenced in epoch {} at offset {}: the master is not followed any more; REPLICAOF says whom"
             + " to follow",
@@ -289,6 +289,10 @@ public final class Upstream implements MasterLinkOwner {
 
   private void drop() {
     fetch.end();
+    dropMaster();
+  }
+
+  private void dropMaster() {
     MasterLink current = link;
     if (current != null) {
       current.end();
