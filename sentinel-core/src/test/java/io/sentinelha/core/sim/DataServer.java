@@ -65,6 +65,9 @@ public final class DataServer extends Host {
 
   public int promotions;
 
+  /** How much longer than usual it takes to fetch from another replica. */
+  long fetchMillis;
+
   DataServer(World world, String group, String name, Endpoint address, Optional<Endpoint> follows) {
     super(world, name, address);
     world.add(this);
@@ -330,10 +333,11 @@ public final class DataServer extends Host {
   }
 
   private FenceOutcome fetch(Request.FetchStream request) {
-    if (!isFencedIn(request.epoch()) || isNameless) {
+    DataServer source = world.server(request.from()).orElseThrow();
+    if (!isFencedIn(request.epoch()) || isNameless || world.network.isCut(this, source)) {
       return FenceOutcome.REFUSED;
     }
-    world.server(request.from()).ifPresent(source -> replication.fetch(source, request.epoch()));
+    replication.fetch(source, request.epoch());
     return FenceOutcome.FOLLOWS;
   }
 

@@ -22,7 +22,7 @@ final class LosslessTest {
           .withFailoverTimeoutMillis(10_000)
           .withWriteSafety(WriteSafety.LOSSLESS);
 
-  private final World world = World.of(7, 3, 2, SETTINGS);
+  private World world = World.of(7, 3, 2, SETTINGS);
 
   private void settle() {
     world.until("everybody knows everybody", world::isAcquainted, 15_000);
@@ -131,6 +131,10 @@ final class LosslessTest {
   private void onlyOneOfPriorityZeroHasTheEnd() {
     world.data(2).setPriority(0);
     settle();
+    theEndIsWrittenAndThePrimaryDies();
+  }
+
+  private void theEndIsWrittenAndThePrimaryDies() {
     world.network.cut(world.data(1), world.data(3));
     world.data(1).append(4711);
     world.run(100);
@@ -160,6 +164,40 @@ final class LosslessTest {
 
     world.network.mend(world.data(2), world.data(3));
     world.until("the other took over", () -> world.data(3).isPrimary(), 60_000);
+    assertThat(world.data(3).data().contains(4711)).isTrue();
+  }
+
+  @Test
+  void anotherFetchesWhenTheBestOneCannot() {
+    world = World.of(7, 3, 3, SETTINGS);
+    world.data(3).setPriority(1);
+    world.data(2).setPriority(0);
+    settle();
+    world.network.cut(world.data(2), world.data(3));
+    world.network.cut(world.data(1), world.data(4));
+    theEndIsWrittenAndThePrimaryDies();
+
+    world.until("the third took over", () -> world.data(4).isPrimary(), 5_000);
+    assertThat(world.data(4).data().contains(4711)).isTrue();
+  }
+
+  @Test
+  void anOrderedFailoverThatGoesWithoutThemSaysSo() {
+    world.network.cut(world.data(2), world.data(3));
+    onlyOneOfPriorityZeroHasTheEnd();
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+
+    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
+    assertThat(events()).contains("+slave-catch-up", "+failover-unsafe");
+  }
+
+  @Test
+  void anOrderedFailoverWaitsForALongCopy() {
+    onlyOneOfPriorityZeroHasTheEnd();
+    world.data(3).fetchMillis = 6_000;
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+
+    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
     assertThat(world.data(3).data().contains(4711)).isTrue();
   }
 }

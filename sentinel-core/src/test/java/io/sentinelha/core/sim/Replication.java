@@ -172,7 +172,7 @@ final class Replication {
           world()
               .scheduler
               .in(
-                  partial ? world().network.latency() : world().syncMillis(),
+                  me.fetchMillis + (partial ? world().network.latency() : world().syncMillis()),
                   () -> me.receive(() -> fetched(number, epoch, copy)));
         };
     world().scheduler.in(world().network.latency(), () -> source.receive(asked));

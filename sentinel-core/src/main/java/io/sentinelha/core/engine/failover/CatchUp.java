@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,21 +25,33 @@ final class CatchUp {
 
   private CatchUp() {}
 
-  /** Returns whether there is something to wait for. */
+  /** Has the best replica fetch that can; returns whether there is something to wait for. */
   static boolean run(
-      Context ctx, WatchedPrimary primary, DataNode best, Selecting selecting, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Selecting selecting, Circumstances c, Agenda agenda) {
     long epoch = selecting.epoch().value();
-    Circumstances circumstances = Situation.of(ctx, primary);
-    Optional<DataNode> source =
+    List<DataNode> ranked =
         Lossless.candidates(primary, selecting).stream()
-            .filter(other -> other.cutOff.isIn(epoch) && goesOnFrom(other, best, circumstances))
-            .min(ReplicaSelection.order(circumstances));
-    if (source.isEmpty()
-        || !best.cutOff.mayFetchIn(epoch)
-        || agenda.due(ctx.now, deadline(primary, selecting))) {
-      return false;
+            .filter(replica -> replica.cutOff.isIn(epoch))
+            .sorted(ReplicaSelection.order(c))
+            .toList();
+    for (DataNode heir : ranked) {
+      Optional<DataNode> source =
+          ranked.stream()
+              .filter(other -> !ReplicaSelection.isFit(other, c) && goesOnFrom(other, heir, c))
+              .findFirst();
+      if (source.isPresent()
+          && ReplicaSelection.isFit(heir, c)
+          && heir.cutOff.mayFetchIn(epoch)
+          && !agenda.due(ctx.now, deadline(primary, selecting))) {
+        order(ctx, heir, source.get(), epoch, agenda);
+        return true;
+      }
     }
-    DataNode from = source.get();
+    return false;
+  }
+
+  private static void order(Context ctx, DataNode best, DataNode from, long epoch, Agenda agenda) {
+    WatchedPrimary primary = best.primary;
     boolean isNew = best.cutOff.beginFetch(epoch);
     if (isNew) {
       String words = " from " + Notices.words(ctx.spoken(from.address));
@@ -52,22 +65,21 @@ final class CatchUp {
       best.link.send(ctx, order, primary.settings.renamedCommands());
       best.askInfoNow(ctx, primary.settings);
     }
-    return true;
   }
 
   /** Whether a replica was told to fetch in this attempt, and its time is not up. */
   static boolean hasTime(Context ctx, WatchedPrimary primary, Selecting selecting) {
+    return ctx.now < deadline(primary, selecting) && wasTried(primary, selecting);
+  }
+
+  static boolean wasTried(WatchedPrimary primary, Selecting selecting) {
     long epoch = selecting.epoch().value();
-    return ctx.now < deadline(primary, selecting)
-        && primary.replicas().stream().anyMatch(r -> r.cutOff.hasFetchedIn(epoch));
+    return primary.replicas().stream().anyMatch(r -> r.cutOff.hasFetchedIn(epoch));
   }
 
   /** A replica that lacks more than the other's backlog has to copy everything. */
   private static long deadline(WatchedPrimary primary, Selecting selecting) {
-    return selecting.since()
-        + (selecting.forced()
-            ? Lossless.PATIENCE_MILLIS
-            : primary.settings.failoverTimeoutMillis());
+    return selecting.since() + primary.settings.failoverTimeoutMillis();
   }
 
   /**

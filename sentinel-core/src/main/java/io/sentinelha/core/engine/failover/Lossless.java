@@ -27,7 +27,7 @@ import java.util.Optional;
 public final class Lossless {
 
   /** From the first order on. */
-  static final long PATIENCE_MILLIS = 2_000;
+  private static final long PATIENCE_MILLIS = 2_000;
 
   private Lossless() {}
 
@@ -51,7 +51,7 @@ public final class Lossless {
       return true; // A switchover loses nothing, or does not take place.
     }
     if (late) {
-      Promotion.abort(ctx, primary, "-failover-abort-unsafe", whyLate(primary, epoch));
+      Promotion.abort(ctx, primary, "-failover-abort-unsafe", whyLate(primary, selecting));
       primary.candidacy.lackedReplica(ctx.now);
       return false;
     }
@@ -63,10 +63,9 @@ public final class Lossless {
     return cutOff(primary, epoch).size() >= needed(primary);
   }
 
-  private static String whyLate(WatchedPrimary primary, long epoch) {
-    int cutOff = cutOff(primary, epoch).size();
-    if (cutOff >= needed(primary)
-        && primary.replicas().stream().anyMatch(r -> r.cutOff.hasFetchedIn(epoch))) {
+  private static String whyLate(WatchedPrimary primary, Selecting selecting) {
+    int cutOff = cutOff(primary, selecting.epoch().value()).size();
+    if (cutOff >= needed(primary) && CatchUp.wasTried(primary, selecting)) {
       return "the best replica could not fetch the last writes from another one in time";
     }
     return "acknowledged writes may be missing: "
@@ -254,9 +253,10 @@ public final class Lossless {
   }
 
   /** An operator wanted a failover that may lose acknowledged writes. */
-  static void warn(Context ctx, WatchedPrimary primary, Selecting selecting, DataNode chosen) {
+  static void warn(
+      Context ctx, WatchedPrimary primary, Selecting selecting, DataNode chosen, boolean isBehind) {
     int safe = cutOff(primary, selecting.epoch().value()).size();
-    if (primary.settings.isLossless() && safe < needed(primary)) {
+    if (primary.settings.isLossless() && (isBehind || safe < needed(primary))) {
       String figures = " cut-off " + safe + "/" + needed(primary);
       ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", primary, chosen, figures));
     }

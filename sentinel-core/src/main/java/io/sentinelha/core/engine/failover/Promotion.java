@@ -119,7 +119,7 @@ public final class Promotion {
             .best()
             .filter(best -> Lossless.isBehind(primary, best, candidates, circumstances))
             .isPresent();
-    if (isBehind && CatchUp.run(ctx, primary, choice.best().get(), selecting, agenda)) {
+    if (isBehind && CatchUp.run(ctx, primary, selecting, circumstances, agenda)) {
       return;
     }
     primary.observer.judged(choice.verdicts());
@@ -128,11 +128,14 @@ public final class Promotion {
           ctx,
           primary,
           "-failover-abort-unsafe",
-          "a replica that cannot be promoted has writes that the others lack");
+          "a replica that cannot be promoted has writes that the others lack"
+              + (CatchUp.wasTried(primary, selecting)
+                  ? " and could not fetch: see their logs"
+                  : ""));
       primary.candidacy.lackedReplica(ctx.now);
       return;
     }
-    choice.best().ifPresent(best -> Lossless.warn(ctx, primary, selecting, best));
+    choice.best().ifPresent(best -> Lossless.warn(ctx, primary, selecting, best, isBehind));
     promote(ctx, primary, selecting, choice.best());
   }
 
