@@ -24,7 +24,7 @@ named_by_majority() {
   return 1
 }
 
-# Sets $master and notes it, or says why not.
+# Sets $master and notes it, or says why not: status 2 if the supervisors know less than the note.
 learn_master() {
   local said epoch noted_epoch=0 noted_master=
   if ! said=$(named_by_majority); then
@@ -37,7 +37,7 @@ learn_master() {
     echo "waiting: the supervisors name $master of epoch $epoch, but $noted_master was the master" \
       "in epoch $noted_epoch, so they have lost their state. Run /config/remind.sh with bash" \
       "in the data pod that has the highest epoch in $note"
-    return 1
+    return 2
   fi
   if [ "$said" != "$noted_epoch $noted_master" ]; then
     echo "$said" >"$note.new" && sync "$note.new" && mv "$note.new" "$note"
@@ -46,8 +46,12 @@ learn_master() {
 }
 
 until learn_master; do sleep 1; done
-# $$ is the server from here on.
-while sleep 5 && kill -0 $$; do learn_master || true; done >/dev/null 2>&1 &
+# $$ is the server from here on. While it runs as the master, its note is not in doubt.
+while sleep 5 && kill -0 $$; do
+  learn_master || if [ $? = 2 ] && [[ $(timeout 3 redis-cli -h "$OWN_NAME" role) == master* ]]; then
+    bash "${0%/*}/remind.sh" || true
+  fi
+done >/dev/null 2>&1 &
 
 password=${REDISCLI_AUTH:-}
 password=${password//\\/\\\\}
