@@ -23,7 +23,7 @@ public final class Product {
   static {
     try {
       for (String kind : List.of("run", "server")) {
-        Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+        makeArchive(kind);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -31,6 +31,16 @@ public final class Product {
   }
 
   private Product() {}
+
+  /** It only makes starts quicker, so one training that goes wrong must not fail every test. */
+  private static void makeArchive(String kind) throws IOException {
+    try {
+      Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+    } catch (IOException first) {
+      System.err.println("once more: " + first.getMessage());
+      Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
+    }
+  }
 
   public static String launcher() {
     return LAUNCHER.toString();
