@@ -158,8 +158,8 @@ public final class Lossless {
     int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
     return doubt < 0
         || (doubt == 0 && other.offset > best.offset)
-        || (doubt > 0 && !best.keepsMore && mayBeNewer(other, best, c))
-        || (doubt > 0 && !best.keepsMore && mayHaveKeptANewerStream(other, best))
+        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayBeNewer(other, best, c))
+        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayHaveKeptANewerStream(other, best))
         || hasMoreFromBefore(other, best, c);
   }
 

@@ -169,7 +169,7 @@ public final class ReplicaSelection {
     if (replica.linkDownMillis > longestWithoutLink(c)) {
       return Optional.of(Exclusion.LINK_DOWN_TOO_LONG);
     }
-    return unfitData(replica, c);
+    return KeptWrites.areTheLast(replica) ? Optional.empty() : unfitData(replica, c);
   }
 
   private static Optional<Exclusion> unfitData(DataNode replica, Circumstances c) {
@@ -307,7 +307,7 @@ public final class ReplicaSelection {
    * one which holds data that the primary itself has lost, or has succeeded it already.
    */
   static int doubt(DataNode replica, Circumstances c) {
-    if (replica.keepsMore || Lossless.isSuccessor(replica)) {
+    if (KeptWrites.areTheLast(replica) || Lossless.isSuccessor(replica)) {
       return -1;
     }
     int doubt = doubtOfLineage(replica, c);

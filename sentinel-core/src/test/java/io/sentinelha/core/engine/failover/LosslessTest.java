@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Event.FenceOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What replicas may answer to the leader that cuts them off. */
@@ -63,6 +64,36 @@ final class LosslessTest {
     trio.subject.pass(100);
 
     assertThat(trio.events()).contains("+switch-master").doesNotContain("+slave-reconf-sent-be");
+  }
+
+  /** The first one is a former primary of stream c, which has never reached the present one. */
+  @ParameterizedTest
+  @CsvSource({"c, 10.0.0.2", "d, 10.0.0.3"})
+  void aFormerPrimaryThatKeepsItsWritesIsChosenUnlessAnotherMayHaveLaterOnes(
+      String streamOfSecond, String chosen) {
+    Trio.REPLICAS.forEach(replica -> answer(replica, FenceOutcome.FENCED, 1));
+    keeps(Trio.FIRST, "c", 2_000, -1);
+    keeps(Trio.SECOND, streamOfSecond, 1_500, 1);
+    trio.subject.pass(600);
+
+    assertThat(trio.subject.announced())
+        .filteredOn(line -> line.startsWith("+selected-slave"))
+        .singleElement()
+        .asString()
+        .contains(chosen);
+  }
+
+  private void keeps(Endpoint replica, String stream, long offset, int secondsWithoutLink) {
+    trio.subject.tell(
+        replica,
+        String.join(
+            "\r\n",
+            "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379\r\nmaster_link_status:down",
+            "master_link_down_since_seconds:" + secondsWithoutLink,
+            "master_lost_writes:1",
+            "master_replid:" + stream.repeat(40),
+            "slave_repl_offset:" + offset,
+            "master_repl_offset:" + offset));
   }
 
   private void answer(Endpoint replica, FenceOutcome outcome, long epoch) {
