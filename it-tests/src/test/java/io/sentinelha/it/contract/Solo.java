@@ -104,6 +104,26 @@ final class Solo implements AutoCloseable {
         step + " gives " + text, PATIENCE_MILLIS, () -> side.ask(wire, step).contains(text));
   }
 
+  /**
+   * Waits until a primary that was killed is down for Redis Sentinel and stays so. It counts from
+   * the last reply until it tries to connect again, and from that attempt afterwards, so it may
+   * take back that the primary is down.
+   */
+  void awaitDownForGood() throws IOException {
+    try (RespClient client = new RespClient(side.port(), PATIENCE_MILLIS)) {
+      Await.until(
+          side.kind() + " has waited in vain for the reply to a ping",
+          PATIENCE_MILLIS,
+          () -> isDownForGood(RespClient.toMap(client.call("SENTINEL", "MASTER", "mymaster"))));
+    }
+  }
+
+  private static boolean isDownForGood(Map<String, String> primary) {
+    long unanswered = Long.parseLong(primary.getOrDefault("last-ping-sent", ""));
+    return primary.getOrDefault("flags", "").contains("s_down")
+        && unanswered > Long.parseLong(primary.getOrDefault("down-after-milliseconds", ""));
+  }
+
   Events events() {
     return events;
   }

@@ -73,6 +73,9 @@ final class VoteTest {
       solo.group.primary().kill();
       solo.events().await("+sdown master mymaster");
     }
+    pair.real.awaitDownForGood();
+    pair.real.events().take();
+    pair.ours.events().take();
     for (String rest : List.of("0 *", "1 {A}", "1 {B}")) {
       pair.assertSame(ASK + rest);
     }
