@@ -30,6 +30,7 @@ public final class DataServer extends Host {
   public final String group;
 
   private final Replication replication = new Replication(this);
+  final ReplicaFence fence = new ReplicaFence(this);
   final List<Client> clients = new ArrayList<>();
   private String runId;
   private boolean wasRestarted;
@@ -45,11 +46,6 @@ public final class DataServer extends Host {
   private boolean strays;
   private long pausedUntil = -1;
   private long loadingUntil = -1;
-
-  /** The highest epoch in which it was told to follow nobody, and whether that still holds. */
-  private long fencedIn;
-
-  private boolean isFenced;
 
   /** Changes of role that it was ordered to make. */
   int orders;
@@ -295,11 +291,13 @@ public final class DataServer extends Host {
         killClients();
       }
       from.back(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
-    } else if (request instanceof Request.FenceReplica fence) {
-      FenceOutcome outcome = fence(fence);
-      from.back(new Event.FenceAnswered(from.link(), attempt, outcome, fencedIn, data.offset()));
+    } else if (request instanceof Request.FenceReplica order) {
+      FenceOutcome outcome = fence.obey(order);
+      from.back(
+          new Event.FenceAnswered(from.link(), attempt, outcome, fence.epoch(), data.offset()));
     } else if (request instanceof Request.FetchStream fetch) {
-      from.back(new Event.FenceAnswered(from.link(), attempt, fetch(fetch), fetch.epoch(), 0));
+      from.back(
+          new Event.FenceAnswered(from.link(), attempt, fence.fetch(fetch), fetch.epoch(), 0));
     } else {
       throw new AssertionError("a data node is never asked " + request);
     }
@@ -308,46 +306,6 @@ public final class DataServer extends Host {
   /** Asks a supervisor to have another server take over, as the bundled one does when it ends. */
   void askToLeave(Farewell farewell) {
     publish(client -> new Event.PrimaryLeaves(client.link(), client.attempt(), farewell));
-  }
-
-  private FenceOutcome fence(Request.FenceReplica request) {
-    if (isPrimary() || isLoading()) {
-      return FenceOutcome.REFUSED;
-    }
-    boolean isOver =
-        request.up()
-            ? request.epoch() < fencedIn || (request.epoch() == fencedIn && !isFenced)
-            : isFenced && request.epoch() < fencedIn;
-    if (isOver) {
-      return FenceOutcome.STALE;
-    }
-    if (request.up()) {
-      fencedIn = request.epoch();
-      isFenced = true;
-      replication.stopFollowing();
-      return FenceOutcome.FENCED;
-    }
-    isFenced = false;
-    replication.connect();
-    return FenceOutcome.FOLLOWS;
-  }
-
-  private FenceOutcome fetch(Request.FetchStream request) {
-    DataServer source = world.server(request.from()).orElseThrow();
-    if (!isFencedIn(request.epoch()) || isNameless || world.network.isCut(this, source)) {
-      return FenceOutcome.REFUSED;
-    }
-    replication.fetch(source, request.epoch());
-    return FenceOutcome.FOLLOWS;
-  }
-
-  boolean isFencedIn(long epoch) {
-    return isFenced && fencedIn == epoch && !isPrimary() && !isLoading();
-  }
-
-  /** Whether it was told to follow nobody. */
-  boolean isFenced() {
-    return isFenced;
   }
 
   private void publish(String payload) {
@@ -371,7 +329,7 @@ public final class DataServer extends Host {
     loadingUntil = world.scheduler.now() + millis;
   }
 
-  private boolean isLoading() {
+  boolean isLoading() {
     return world.scheduler.now() < loadingUntil;
   }
 
@@ -418,8 +376,8 @@ public final class DataServer extends Host {
     if (promoted) {
       promotedAt = world.scheduler.now(); // A primary obeys this by remaining one.
     }
-    boolean wasFenced = isFenced;
-    isFenced = false;
+    boolean wasFenced = fence.isUp();
+    fence.lift();
     if (whom.equals(follows)) {
       if (wasFenced) {
         replication.connect();
@@ -475,7 +433,7 @@ public final class DataServer extends Host {
         OptionalLong.of(data.writes()),
         false,
         false,
-        isFenced ? fencedIn : 0,
+        fence.isUp() ? fence.epoch() : 0,
         world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS);
   }
 }

@@ -91,7 +91,7 @@ final class LosslessTest {
     settle();
     world.data(1).pause();
     world.until("somebody leads", () -> events().contains("+elected-leader"), 10_000);
-    world.until("a replica is cut off", () -> world.data(2).isFenced(), 1_000);
+    world.until("a replica is cut off", () -> world.data(2).fence.isUp(), 1_000);
     world.supervisors().stream()
         .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
         .findFirst()

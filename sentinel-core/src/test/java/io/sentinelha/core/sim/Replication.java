@@ -162,7 +162,7 @@ final class Replication {
     int number = link;
     Runnable asked =
         () -> {
-          if (!source.isFencedIn(epoch)
+          if (!source.fence.isUpIn(epoch)
               || isCutFrom(source)
               || !source.data().continues(me.data(), Long.MAX_VALUE)) {
             return;
@@ -179,7 +179,7 @@ final class Replication {
   }
 
   private void fetched(int number, long epoch, Dataset copy) {
-    if (number == link && me.isFencedIn(epoch) && copy.continues(me.data(), Long.MAX_VALUE)) {
+    if (number == link && me.fence.isUpIn(epoch) && copy.continues(me.data(), Long.MAX_VALUE)) {
       me.data().adoptStreamOf(copy);
       me.data().catchUp(copy, copy.offset());
     }
@@ -232,7 +232,7 @@ final class Replication {
 
   /** Connects to the primary if it can be reached. */
   void connect() {
-    if (!me.isRunning() || me.isPrimary() || me.isFenced() || state != State.DOWN) {
+    if (!me.isRunning() || me.isPrimary() || me.fence.isUp() || state != State.DOWN) {
       return;
     }
     Endpoint to = me.follows().orElseThrow();
