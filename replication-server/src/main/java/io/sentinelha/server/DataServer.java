@@ -190,6 +190,9 @@ public final class DataServer implements AutoCloseable {
 
   @Override
   public void close() {
+    if (group.isShuttingDown()) {
+      return; // It has been closed before.
+    }
     net.close();
     group.submit(replication::close).awaitUninterruptibly();
     group.submit(persistence::close).awaitUninterruptibly();
