@@ -24,9 +24,11 @@ final class Continuity implements LoadListener {
 
   private final Parts parts;
   private final ReplicationSettings settings;
+  private final Runnable onLoaded;
   private final Encoder encoder = new Encoder();
 
-  Continuity(Parts parts, ReplicationSettings settings) {
+  Continuity(Parts parts, ReplicationSettings settings, Runnable onLoaded) {
+    this.onLoaded = onLoaded;
     this.parts = parts;
     this.settings = settings;
   }
@@ -63,6 +65,7 @@ final class Continuity implements LoadListener {
 
   @Override
   public void loaded(@Nullable StreamPosition position) {
+    onLoaded.run();
     History history = parts.history();
     if (position == null) {
       if (settings.syncReplicas.value() == 0) {

@@ -103,7 +103,7 @@ public final class Replication implements CommandFamily {
     ShutdownWait shutdown = new ShutdownWait(engine, settings, all.history(), all.own(), replicas);
     HandOverWait handOver =
         new HandOverWait(engine, settings, new Supervisors(engine), replicas, shutdown);
-    Continuity continuity = new Continuity(all, settings);
+    Continuity continuity = new Continuity(all, settings, synced::started);
     Upkeep upkeep = new Upkeep(all, settings);
     settings.syncReplicas.onChange(synced::switched);
     Guard.Switch least =
@@ -119,6 +119,7 @@ public final class Replication implements CommandFamily {
         .endDelay(handOver)
         .beforeStart(() -> continuity.register(persistence))
         .beforeStart(synced::switched)
+        .beforeStart(synced::started)
         .cron(upkeep::cron)
         .cron(synced::check)
         .onRole(isReplica -> synced.changedRole())

@@ -56,8 +56,10 @@ public final class SyncedWrites implements ReplyGate {
   /** Up to where enough replicas have everything. */
   private long confirmed;
 
-  /** Whether the server has been started, and clients are served. */
-  private boolean isReady;
+  /** Whether it was started as a master that waits for replicas, and has been one since. */
+  private boolean isAsStarted;
+
+  private boolean beganEmpty;
 
   /** When this master first told a client that replicas have its write. */
   private long firstConfirmedMillis = Long.MAX_VALUE;
@@ -94,15 +96,23 @@ public final class SyncedWrites implements ReplyGate {
     this.acks = acks;
   }
 
+  /** The server starts; told once more when it has read its files, which may take long. */
+  public void started() {
+    engine.updateTime();
+    isAsStarted = isOn() && !engine.isReplica();
+    beganEmpty = engine.databases().stream().allMatch(db -> db.keys().size() == 0);
+    trustsFromMillis = isAsStarted ? engine.now() + SETTLING_MILLIS : 0;
+  }
+
   /** The directive has changed. Who waits goes by the new number. */
   public void switched() {
     boolean on = settings.syncReplicas.value() > 0;
-    isReady |= !on; // What is turned on later is not the start.
     if (on && !engine.isReplica() && !stream.exists()) {
       stream.create(); // What is not counted cannot be acknowledged.
     }
     engine.executor().gate(on ? this : null);
     counts &= on;
+    isAsStarted &= on;
     confirmed = 0; // By the number so far.
     check();
     if (!on) {
@@ -132,6 +142,15 @@ public final class SyncedWrites implements ReplyGate {
     return engine.now() - firstConfirmedMillis >= ESTABLISHED_MILLIS;
   }
 
+  /** Whether no client has heard of a write since this master was started. */
+  public boolean isUnproven() {
+    return isAsStarted && firstConfirmedMillis == Long.MAX_VALUE;
+  }
+
+  public boolean beganEmpty() {
+    return beganEmpty;
+  }
+
   /** A replica has writes that we do not have. Another will take our place, or follow us again. */
   public void isOutdated() {
     trustsFromMillis = engine.now() + OUTDATED_MILLIS;
@@ -140,6 +159,7 @@ public final class SyncedWrites implements ReplyGate {
   /** We are a master from here on, or a replica: what was counted belongs to another history. */
   public void changedRole() {
     firstConfirmedMillis = Long.MAX_VALUE;
+    isAsStarted = false;
     counts = false;
     confirmed = 0;
   }
@@ -222,11 +242,7 @@ public final class SyncedWrites implements ReplyGate {
     checkedMillis = engine.now();
     long wanted = settings.syncReplicas.value();
     boolean lost = engine.isReplica();
-    if (!isReady && !engine.keys().isLoading()) {
-      isReady = true;
-      trustsFromMillis = lost ? 0 : engine.now() + SETTLING_MILLIS;
-    }
-    if (wanted > 0 && !lost && isReady && engine.now() >= trustsFromMillis) {
+    if (wanted > 0 && !lost && engine.now() >= trustsFromMillis) {
       confirmed = Math.max(confirmed, replicas.heldBy(wanted));
     }
     if (waiting.isEmpty()) {
