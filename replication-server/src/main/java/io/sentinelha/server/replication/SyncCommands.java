@@ -36,6 +36,7 @@ final class SyncCommands {
   private final Upstream upstream;
   private final Failover failover;
   private final SyncedWrites synced;
+  private final Claims claims;
 
   SyncCommands(
       Engine engine,
@@ -54,6 +55,7 @@ final class SyncCommands {
     this.upstream = upstream;
     this.failover = failover;
     this.synced = synced;
+    this.claims = new Claims(engine, history, synced);
   }
 
   // --- REPLCONF ---
@@ -75,44 +77,19 @@ final class SyncCommands {
         return;
       }
       if (args.is(i, LostWrites.OPTION)) {
-        checkHistory(args.text(i + 1));
+        claims.checkHistory(args.text(i + 1));
       } else if (args.is(i, LostWrites.INHERITED)) {
         // One that was promoted has what it was chosen with, be it less by an operator's order.
         if (synced.isOn() && !upstream.wasPromoted()) {
-          checkHistory(args.text(i + 1));
+          claims.checkHistory(args.text(i + 1));
         }
+      } else if (args.is(i, LostWrites.HOLDS)) {
+        claims.checkHolding(args.text(i + 1));
       } else {
         option(announcement(call.client()), args, i);
       }
     }
     call.reply().ok();
-  }
-
-  /**
-   * A replica that helped to acknowledge writes says how far it went with us before we were started
-   * again. If it has more than we came back with, others must not confirm what we write from here
-   * on.
-   */
-  private void checkHistory(String claim) {
-    int colon = claim.lastIndexOf(':');
-    if (engine.isReplica() || engine.keys().isLoading() || colon < 0) {
-      return; // It is not for us to say, or not yet.
-    }
-    long offset;
-    try {
-      offset = Long.parseLong(claim.substring(colon + 1));
-    } catch (NumberFormatException e) {
-      throw CommandError.NOT_AN_INTEGER;
-    }
-    // Only one history before ours is known by name; offsets go on through all restarts.
-    boolean isFromBefore = offset < history.secondOffset();
-    if (!history.has(claim.substring(0, colon), offset)
-        && !isFromBefore
-        && !synced.isEstablished()) {
-      synced.isOutdated();
-      throw CommandError.of(
-          LostWrites.CODE + " This master came back without writes that the replica has");
-    }
   }
 
   private static Announcement announcement(Client client) {

@@ -2,9 +2,12 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,5 +134,113 @@ final class LostWritesTest {
 
       assertThat(replica.follow(heir).linked().line("EXISTS late")).isEqualTo(":0\r\n");
     }
+  }
+
+  private void restartReplica() throws Exception {
+    replica.close();
+    List<String> lines = new ArrayList<>(List.of(SYNCED));
+    lines.addAll(List.of("--replicaof", "127.0.0.1", Integer.toString(master.port())));
+    replica = Node.ours(folder.resolve("replica"), lines.toArray(String[]::new));
+  }
+
+  @Test
+  void aReplicaThatWasRestartedTooDoesNotCopyWritesThatNobodyConfirmed() throws Exception {
+    replica.close();
+    restart("empty");
+    Node.until(() -> master.info("loading").equals("0"));
+    assertThat(master.line("DEBUG POPULATE 3")).isEqualTo("+OK\r\n");
+    restartReplica();
+
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
+    assertThat(replica.follow(master).linked().digest()).isEqualTo(master.digest());
+  }
+
+  @Test
+  void aReplicaThatWasRestartedTooKeepsWhatTheMastersFileLacks() throws Exception {
+    master.line("SAVE");
+    Path old = Files.createDirectory(folder.resolve("old"));
+    Files.copy(folder.resolve("one/dump.rdb"), old.resolve("dump.rdb"));
+    assertThat(master.line("SET late v")).isEqualTo("+OK\r\n");
+    replica.close();
+    int port = master.port();
+    master.close();
+    master = Node.ours(port, old, "--sync-replicas", "1");
+    restartReplica();
+
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    assertThat(master.line("EXISTS k late")).isEqualTo(":1\r\n");
+    assertThat(replica.line("EXISTS k late")).isEqualTo(":2\r\n");
+  }
+
+  @Test
+  void whatAReplicaMerelyHoldsCountsForNothingOnceAWriteIsConfirmed() throws Exception {
+    assertThat(master.line("REPLCONF holds other:5")).isEqualTo("+OK\r\n");
+    replica.close();
+    restart("empty");
+    Node.until(() -> master.info("loading").equals("0"));
+    assertThat(master.line("REPLCONF holds other:5")).startsWith("-LOSTWRITES");
+  }
+
+  @Test
+  void aSupervisorThatRepeatsItsOrderDoesNotMeanIt() throws Exception {
+    restart("empty");
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+
+    replica.line("MULTI");
+    replica.line("SLAVEOF 127.0.0.1 " + master.port());
+
+    assertThat(replica.line("EXEC")).contains("Already connected");
+    assertThat(replica.info("master_lost_writes")).isEqualTo("1");
+  }
+
+  @Test
+  void aMasterThatIsDemotedFollowsNobodyUntilItsFenceIsLifted() throws Exception {
+    replica.line("REPLICAOF NO ONE");
+    String stream = master.info("master_replid");
+    String demote = "REPLICATION DEMOTE 4 127.0.0.1 " + replica.port();
+
+    assertThat(master.line(demote)).contains(stream).endsWith(":4\r\n");
+
+    assertThat(master.line("SET k w")).startsWith("-READONLY");
+    assertThat(master.info("replication_fenced_epoch")).isEqualTo("4");
+    assertThat(master.line(demote)).as("after a lost reply").contains(stream);
+    master.line("REPLICATION UNFENCE 4");
+    assertThat(master.linked().digest()).isEqualTo(replica.digest());
+  }
+
+  @Test
+  void anOrderToBeDemotedThatComesAfterALaterPromotionIsRefused() throws Exception {
+    replica.line("REPLICATION FENCE 5");
+    replica.line("REPLICAOF NO ONE");
+
+    assertThat(replica.line("REPLICATION DEMOTE 4 127.0.0.1 " + master.port()))
+        .startsWith("-STALEEPOCH");
+    assertThat(replica.info("role")).isEqualTo("master");
+  }
+
+  /** Replicas that have more cannot be heard before; this one loads for four seconds. */
+  @Test
+  void theTimeInWhichNothingIsConfirmedBeginsWhenTheDataAreLoaded() throws Exception {
+    master.line("DEBUG POPULATE 39");
+    master.line("SAVE");
+    int port = master.port();
+    master.close();
+    String slow = "--sync-replicas 1 --sync-replicas-timeout 100 --key-load-delay 100000";
+    master = Node.ours(port, folder.resolve("one"), slow.split(" "));
+
+    AtomicLong stillLoadingAt = new AtomicLong(System.nanoTime());
+    Node.until(
+        () -> {
+          long asked = System.nanoTime();
+          String reply = master.line("SET k w");
+          if (reply.startsWith("-LOADING")) {
+            stillLoadingAt.set(asked);
+          }
+          return reply.equals("+OK\r\n");
+        });
+
+    assertThat(Duration.ofNanos(System.nanoTime() - stillLoadingAt.get()))
+        .isGreaterThan(Duration.ofSeconds(2));
   }
 }

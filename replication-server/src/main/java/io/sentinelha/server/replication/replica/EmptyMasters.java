@@ -32,7 +32,7 @@ final class EmptyMasters {
     this.settings = settings;
   }
 
-  long ourKeys() {
+  static long keysOf(Engine engine) {
     return engine.databases().stream().mapToLong(db -> db.keys().size()).sum();
   }
 
@@ -46,9 +46,9 @@ final class EmptyMasters {
     return count;
   }
 
-  /** REPLICAOF was given: after a refusal that means that the data may go. */
-  void ordered() {
-    allowed = refused;
+  /** REPLICAOF was given: by hand and after a refusal, that means that the data may go. */
+  void ordered(boolean byHand) {
+    allowed = refused && byHand;
     refused = false;
   }
 
@@ -67,7 +67,7 @@ final class EmptyMasters {
   @Nullable String refusal(MasterLink from, History history, String master) {
     boolean isOurs =
         from.dumpId().equalsIgnoreCase(history.id()) && from.dumpOffset() >= history.offset();
-    long keys = ourKeys();
+    long keys = keysOf(engine);
     if (!settings.refuseEmptyMaster.value() || keys == 0 || allowed || isOurs) {
       return null;
     }

@@ -26,6 +26,9 @@ public final class LostWrites {
   /** The same from a replica that has never followed this master, which succeeds the one before. */
   public static final String INHERITED = "inherited";
 
+  /** From any other: what its data are. Only a master that has confirmed nothing yet minds. */
+  public static final String HOLDS = "holds";
+
   public static final String CODE = "LOSTWRITES";
 
   private static final Logger log = LoggerFactory.getLogger(LostWrites.class);
@@ -40,7 +43,13 @@ public final class LostWrites {
   /** What the master that we were told to follow had when it was promoted; null if unknown. */
   private @Nullable String inherited;
 
+  /** Whether all our data came from a master; what we wrote ourselves may be unconfirmed. */
+  private boolean isCopy;
+
   private boolean refused;
+
+  /** Whether somebody has said after a refusal that the data may go. */
+  private boolean mayGo;
 
   LostWrites(Engine engine, ReplicationSettings settings) {
     this.engine = engine;
@@ -53,33 +62,69 @@ public final class LostWrites {
   }
 
   /**
-   * The next master must have this history up to an offset. It may be restarted before we have
-   * reached it for the first time, and come back with less.
+   * We were a master, and are told to follow another. That one may be restarted before we have
+   * reached it for the first time, and come back with less than we had confirmed.
    */
-  void inherit(History history, long offset) {
-    inherited = history.id() + ":" + offset;
+  void demoted(History history, long confirmed) {
+    forget();
+    inherit(history, confirmed);
   }
 
-  /** REPLICAOF was given, or we are a master. */
+  /**
+   * We are a replica, and are told to follow another master. Whoever fenced us has promoted nobody
+   * who has less.
+   */
+  void redirected(History history, boolean wasFenced) {
+    if (!wasFenced) {
+      inherited = null;
+    } else if (isCopy) {
+      inherit(history, history.offset());
+    }
+    hasFollowed = false;
+    refused = false;
+    mayGo = false;
+  }
+
+  private void inherit(History history, long offset) {
+    inherited = offset > 0 ? history.id() + ":" + offset : null;
+  }
+
+  /** Somebody insists on the master that was refused. */
+  void letGo() {
+    forget();
+    mayGo = true;
+  }
+
+  /** We are a master. */
   void forget() {
     inherited = null;
     hasFollowed = false;
+    isCopy = false;
     refused = false;
+    mayGo = false;
   }
 
   /** The stream flows. */
   void flows() {
-    inherited = null;
+    forget();
     hasFollowed = true;
-    refused = false;
+    isCopy = true;
   }
 
-  /** Tells the master how far we went with it. */
+  /** Tells the master what it must have. */
   void tell(Handshake handshake, Standing standing, History history) {
-    if (settings.syncReplicas.value() > 0 && hasFollowed && standing.mayGoOn()) {
-      handshake.say(false, "REPLCONF", OPTION, history.id() + ":" + history.offset());
+    boolean isOn = settings.syncReplicas.value() > 0;
+    String all = history.id() + ":" + history.offset();
+    if (isOn && hasFollowed && standing.mayGoOn()) {
+      handshake.say(false, "REPLCONF", OPTION, all);
     } else if (inherited != null) {
       handshake.say(false, "REPLCONF", INHERITED, inherited);
+    } else if (isOn && !mayGo && EmptyMasters.keysOf(engine) > 0) {
+      handshake.say(false, "REPLCONF", HOLDS, standing.mayGoOn() ? all : "?:0");
+      if (standing.mayGoOn() && history.secondOffset() > 0) {
+        String before = history.previousId() + ":" + (history.secondOffset() - 1);
+        handshake.say(false, "REPLCONF", HOLDS, before);
+      }
     }
   }
 

@@ -46,6 +46,7 @@ final class ReplicaCommands {
         });
     registry
         .table(ReplicaCommands.class, "replica.txt")
+        .on("replication|demote", this::demote)
         .on("replication|fence", this::fence)
         .on("replication|fetch", this::fetch)
         .on("replication|unfence", this::unfence)
@@ -95,15 +96,17 @@ final class ReplicaCommands {
     }
     Master master = address(args, 1);
     boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
+    // Supervisors, ours and Redis Sentinel, give their orders in transactions, and repeat them.
+    boolean byHand = !call.engine().isInTransaction();
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
-    if (sameAsNow && !upstream.fencing().isUp() && !refuses) {
+    if (sameAsNow && !upstream.fencing().isUp() && !(refuses && byHand)) {
       log.info(
           "REPLICAOF would result into synchronization with the master we are already"
               + " connected with. No operation performed.");
       call.reply().simple("OK Already connected to specified master");
       return;
     }
-    upstream.follow(master);
+    upstream.follow(master, byHand);
     log.info(
         "REPLICAOF {}:{} enabled (user request from '{}')",
         master.host(),
@@ -121,11 +124,16 @@ final class ReplicaCommands {
     return new Master(args.text(at), (int) port);
   }
 
-  private long epochOf(Call call) {
+  private static long anyEpochOf(Call call) {
     long epoch = call.args().number(2);
     if (epoch < 1) {
       throw CommandError.of("ERR an epoch is a positive number");
     }
+    return epoch;
+  }
+
+  private long epochOf(Call call) {
+    long epoch = anyEpochOf(call);
     if (!upstream.isReplica()) {
       throw CommandError.of(
           "NOTREPLICA This server follows nobody, so there is nothing to fence it from");
@@ -162,12 +170,36 @@ final class ReplicaCommands {
       try {
         upstream.fence(epoch);
       } catch (IOException e) {
-        log.error("the fence of epoch {} cannot be written: {}", epoch, e.toString());
-        throw CommandError.of("ERR the fence cannot be written, so nothing is fenced: see the log");
+        throw unwritten(epoch, e);
       }
     }
     History history = parts.history();
     call.reply().array(3).bulk(history.id()).integer(history.offset()).integer(epoch);
+  }
+
+  /** REPLICATION DEMOTE epoch host port. */
+  private void demote(Call call) {
+    long epoch = anyEpochOf(call);
+    Master master = address(call.args(), 3);
+    if (upstream.failover().isActive()) {
+      throw CommandError.of("ERR REPLICATION DEMOTE not allowed while failing over.");
+    }
+    if (!upstream.isReplica()) {
+      if (epoch <= upstream.fencing().epoch()) {
+        throw stale(epoch);
+      }
+      try {
+        upstream.demote(epoch, master);
+      } catch (IOException e) {
+        throw unwritten(epoch, e);
+      }
+    }
+    fence(call);
+  }
+
+  private static CommandError unwritten(long epoch, IOException cause) {
+    log.error("the fence of epoch {} cannot be written: {}", epoch, cause.toString());
+    return CommandError.of("ERR the fence cannot be written, so nothing is fenced: see the log");
   }
 
   /** REPLICATION FETCH epoch host port offset. */
@@ -192,6 +224,8 @@ final class ReplicaCommands {
   private static void help(Call call) {
     String[] lines = {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+      "DEMOTE <epoch> <host> <port>",
+      "    Like FENCE, but a master becomes a replica of that server first.",
       "FENCE <epoch>",
       "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
       "FETCH <epoch> <host> <port> <offset>",

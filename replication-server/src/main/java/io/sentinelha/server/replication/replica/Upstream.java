@@ -202,11 +202,26 @@ public final class Upstream implements MasterLinkOwner {
 
   // --- Roles ---
 
-  /** Follows another server from here on. Our data stay until others have come. */
-  void follow(Master master) {
+  /**
+   * Follows another server from here on. Our data stay until others have come.
+   *
+   * @param byHand whether the order overrules a refusal; that of a supervisor never does
+   */
+  void follow(Master master, boolean byHand) {
+    becomeReplicaOf(master, byHand);
+    fencing.lift();
+  }
+
+  private void becomeReplicaOf(Master master, boolean byHand) {
     boolean wasMaster = !engine.isReplica();
     drop();
-    long owed = wasMaster ? confirmed.getAsLong() : owedAsReplica(master);
+    if (wasMaster) {
+      lostWrites.demoted(parts.history(), confirmed.getAsLong());
+    } else if (!master.sameAs(replicaOf.master())) {
+      lostWrites.redirected(parts.history(), fencing.isUp() && standing.mayGoOn());
+    } else if (byHand && (lostWrites.hasRefused() || emptyMasters.hasRefused())) {
+      lostWrites.letGo();
+    }
     for (Client client : engine.blocking().all()) {
       if (!engine.ending().isAwaitedBy(client)) {
         engine.blocking().unblock(client, UNBLOCKED);
@@ -217,21 +232,10 @@ public final class Upstream implements MasterLinkOwner {
     if (wasMaster) {
       standing.wasMaster();
     }
-    fencing.lift();
     replicaOf.master(master);
     retries.reset();
-    emptyMasters.ordered();
-    lostWrites.forget();
-    if (owed > 0) {
-      lostWrites.inherit(parts.history(), owed);
-    }
+    emptyMasters.ordered(byHand);
     connectSoon();
-  }
-
-  /** Whoever fenced us has promoted nobody who has less. The same order twice lets the data go. */
-  private long owedAsReplica(Master next) {
-    boolean isMeant = lostWrites.hasRefused() && next.sameAs(replicaOf.master());
-    return fencing.isUp() && standing.mayGoOn() && !isMeant ? parts.history().offset() : 0;
   }
 
   /** We are a master from here on; the history goes on under a new id. */
@@ -260,7 +264,7 @@ public final class Upstream implements MasterLinkOwner {
 
   /** We follow another server, which shall become the master now: PSYNC ... FAILOVER. */
   void failOverTo(String host, int port) {
-    follow(new Master(host, port));
+    follow(new Master(host, port), false);
     handsOver = true;
   }
 
@@ -277,6 +281,17 @@ public final class Upstream implements MasterLinkOwner {
             + " to follow",
         epoch,
         parts.history().offset());
+  }
+
+  /**
+   * We are a master, and become a replica that is fenced at once.
+   *
+   * @throws IOException if the fence cannot be written; nothing is changed then
+   */
+  void demote(long epoch, Master master) throws IOException {
+    fencing.raise(epoch);
+    becomeReplicaOf(master, false);
+    log.warn("demoted and fenced in epoch {} at offset {}", epoch, parts.history().offset());
   }
 
   /** Goes on with the master that was followed before the fence. */
@@ -359,7 +374,7 @@ public final class Upstream implements MasterLinkOwner {
     }
     String how = parts.settings().disklessLoad.value();
     boolean fromSocket =
-        how.equals("swapdb") || (how.equals("on-empty-db") && emptyMasters.ourKeys() == 0);
+        how.equals("swapdb") || (how.equals("on-empty-db") && EmptyMasters.keysOf(engine) == 0);
     handedOver();
     return parts
         .persistence()
