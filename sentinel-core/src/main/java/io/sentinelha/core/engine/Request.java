@@ -21,6 +21,7 @@ public sealed interface Request
         Request.PauseWrites,
         Request.PauseFailovers,
         Request.FenceReplica,
+        Request.Demote,
         Request.FetchStream {
 
   /** Are you there? */
@@ -115,6 +116,13 @@ public sealed interface Request
    */
   @Since(2)
   record FenceReplica(long epoch, boolean up) implements Request {}
+
+  /**
+   * Be a replica of this primary, but a fenced one, in one step. For a former primary that has come
+   * back as one; answered like {@link FenceReplica}.
+   */
+  @Since(2)
+  record Demote(long epoch, Endpoint primary) implements Request {}
 
   /**
    * Get the stream up to an offset from another replica; both are fenced in this epoch. Answered at

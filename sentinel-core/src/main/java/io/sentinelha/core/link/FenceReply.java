@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What a replica says to REPLICATION FENCE, FETCH and UNFENCE. */
+/** What a replica says to REPLICATION FENCE, DEMOTE, FETCH and UNFENCE. */
 final class FenceReply {
 
   /** Behind it stands the epoch in which the replica was fenced. */

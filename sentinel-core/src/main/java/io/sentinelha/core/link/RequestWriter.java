@@ -82,6 +82,15 @@ final class RequestWriter {
           "REPLICATION",
           fence.up() ? "FENCE" : "UNFENCE",
           Long.toString(fence.epoch()));
+    } else if (request instanceof Request.Demote demote) {
+      Request.FenceReplica fence = new Request.FenceReplica(demote.epoch(), true);
+      to.list(
+          answer -> sink.accept(FenceReply.read(order, fence, answer)),
+          "REPLICATION",
+          "DEMOTE",
+          Long.toString(demote.epoch()),
+          demote.primary().host(),
+          Integer.toString(demote.primary().port()));
     } else if (request instanceof Request.FetchStream fetch) {
       to.text(
           answer -> sink.accept(FenceReply.read(order, fetch, answer)),

@@ -3,6 +3,7 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
@@ -32,6 +33,7 @@ final class NodeActor implements Actor {
   private final Event.Cause end;
   private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
+  private Optional<Endpoint> demotedFor = Optional.empty();
   private OptionalLong fetched = OptionalLong.empty();
 
   private NodeActor(
@@ -167,6 +169,13 @@ final class NodeActor implements Actor {
           new Event.FenceAnswered(
               send.link(), send.attempt(), outcome(fence), fence.epoch(), offset));
     }
+    if (request instanceof Request.Demote demote) {
+      demotedFor = Optional.of(demote.primary());
+      long offset = last.flatMap(NodeInfo::history).map(History::offset).orElse(0L);
+      return Optional.of(
+          new Event.FenceAnswered(
+              send.link(), send.attempt(), Event.FenceOutcome.FENCED, demote.epoch(), offset));
+    }
     if (request instanceof Request.FetchStream fetch) {
       fetched = OptionalLong.of(fetch.offset());
       return Optional.of(
@@ -190,10 +199,10 @@ final class NodeActor implements Actor {
   private NodeInfo report(NodeInfo info, long now) {
     return new NodeInfo(
         info.runId(),
-        promoted ? Optional.of(Role.PRIMARY) : info.role(),
+        promoted ? Optional.of(Role.PRIMARY) : demotedFor.map(at -> Role.REPLICA).or(info::role),
         info.replicas(),
-        linkDownSeconds(info, now),
-        info.primary(),
+        demotedFor.isPresent() ? -1 : linkDownSeconds(info, now),
+        demotedFor.or(info::primary),
         info.linkUp().map(up -> up && !followsTheDead(info)),
         info.priority(),
         offset(info),

@@ -31,6 +31,8 @@ public final class DataServer extends Host {
 
   private final Replication replication = new Replication(this);
   final ReplicaFence fence = new ReplicaFence(this);
+  final Refusals refusals = new Refusals(this);
+  final Trust trust = new Trust(this);
   final List<Client> clients = new ArrayList<>();
   private String runId;
   private boolean wasRestarted;
@@ -139,6 +141,10 @@ public final class DataServer extends Host {
     return forgottenStreams.contains(stream.id());
   }
 
+  public boolean hasEverLostData() {
+    return !forgottenStreams.isEmpty();
+  }
+
   /** Whether this is a primary that came back without data which its replicas may still have. */
   public boolean lacksData() {
     return lacksData;
@@ -172,6 +178,8 @@ public final class DataServer extends Host {
       data.fork(world.newId()); // A primary that restarts begins a new stream.
     }
     replication.begin();
+    refusals.forget();
+    trust.restarted();
     switch (with) {
       case DATA -> {}
       case OLD -> replaced(before, Observer.Discard.OLD_FILE);
@@ -295,6 +303,10 @@ public final class DataServer extends Host {
       FenceOutcome outcome = fence.obey(order);
       from.back(
           new Event.FenceAnswered(from.link(), attempt, outcome, fence.epoch(), data.offset()));
+    } else if (request instanceof Request.Demote order) {
+      FenceOutcome outcome = fence.demote(order);
+      from.back(
+          new Event.FenceAnswered(from.link(), attempt, outcome, fence.epoch(), data.offset()));
     } else if (request instanceof Request.FetchStream fetch) {
       from.back(
           new Event.FenceAnswered(from.link(), attempt, fence.fetch(fetch), fetch.epoch(), 0));
@@ -377,6 +389,11 @@ public final class DataServer extends Host {
       promotedAt = world.scheduler.now(); // A primary obeys this by remaining one.
     }
     boolean wasFenced = fence.isUp();
+    if (promoted) {
+      refusals.forget();
+    } else if (!whom.equals(follows)) {
+      refusals.ordered();
+    }
     fence.lift();
     if (whom.equals(follows)) {
       if (wasFenced) {
@@ -386,6 +403,7 @@ public final class DataServer extends Host {
     }
     follows = whom;
     lacksData = false;
+    trust.changedRole();
     if (promoted) {
       world.journal.note(this, "becomes a primary");
       data.fork(world.newId());
@@ -422,12 +440,12 @@ public final class DataServer extends Host {
         replica ? OptionalInt.of(priority) : OptionalInt.empty(),
         replica ? OptionalLong.of(isNameless ? 0 : data.offset()) : OptionalLong.empty(),
         Optional.empty(),
-        false,
+        refusals.refusesEmpty(),
         Optional.of(history),
         guard.isOn() ? OptionalInt.of(goodReplicas()) : OptionalInt.empty(),
         "",
         false,
-        false,
+        refusals.keepsMore(),
         isLoading(),
         false,
         OptionalLong.of(data.writes()),

@@ -47,6 +47,10 @@ public final class Dataset {
     return size;
   }
 
+  boolean isEmpty() {
+    return Arrays.stream(entries, 0, size).allMatch(entry -> entry == 0);
+  }
+
   public String stream() {
     return stream;
   }

@@ -2,6 +2,7 @@ package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Request;
+import java.util.Optional;
 
 /** Whether a replica was told to follow nobody. It outlasts a restart. */
 final class ReplicaFence {
@@ -53,6 +54,16 @@ final class ReplicaFence {
     }
     me.replication().connect();
     return FenceOutcome.FOLLOWS;
+  }
+
+  FenceOutcome demote(Request.Demote order) {
+    if (me.isPrimary() && !me.isLoading()) {
+      if (order.epoch() <= epoch) {
+        return FenceOutcome.STALE;
+      }
+      me.follow(Optional.of(order.primary()));
+    }
+    return obey(new Request.FenceReplica(order.epoch(), true));
   }
 
   FenceOutcome fetch(Request.FetchStream order) {

@@ -131,12 +131,14 @@ final class Replication {
     follower.confirmed = Math.max(follower.confirmed, offset);
     List<Waiting> done = waiting.stream().filter(this::isDone).toList();
     waiting.removeAll(done);
+    done.forEach(reply -> me.trust.confirms(reply.offset));
     done.forEach(reply -> reply.then.run());
   }
 
   private boolean isDone(Waiting reply) {
-    return followers.values().stream().filter(f -> f.confirmed >= reply.offset).count()
-        >= reply.replicas;
+    return me.trust.isGiven()
+        && followers.values().stream().filter(f -> f.confirmed >= reply.offset).count()
+            >= reply.replicas;
   }
 
   /** Tells the primary how far it has come, where replies wait for that. */
@@ -240,6 +242,9 @@ final class Replication {
     if (source == me || isCutFrom(source)) {
       return;
     }
+    if (me.isSynchronous() && !source.isAlive()) {
+      return; // The bundled server tries once a second.
+    }
     state = State.CONNECTING;
     heardAt = now();
     int number = ++link;
@@ -261,7 +266,7 @@ final class Replication {
     if (!present || isCutFrom(replica)) {
       return;
     }
-    if (!me.isPrimary() && state != State.UP) {
+    if ((!me.isPrimary() && state != State.UP) || replica.refusals.refuses(me)) {
       world().scheduler.in(world().network.latency(), () -> its.closedByPrimary(number));
       return;
     }
@@ -325,6 +330,7 @@ final class Replication {
   private void up(DataServer source) {
     state = State.UP;
     everUp = true;
+    me.refusals.flows();
     heardAt = now();
     acknowledge();
     confirmTo(source);

@@ -95,6 +95,8 @@ final class CatchUp {
     return other.offset > best.offset
         && theirs.heldOf(stream) >= Math.max(1, best.offset)
         && (theirs.id().equals(stream)
+            || KeptWrites.areTheLast(other)
+            || c.lineage().filter(known -> FormerPrimary.hasEverything(other, known)).isPresent()
             || ReplicaSelection.kinship(other, c).equals(Optional.of(History.Kinship.SAME)));
   }
 }

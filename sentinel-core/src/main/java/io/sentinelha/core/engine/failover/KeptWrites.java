@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.DataNode;
 
 /**
@@ -12,29 +13,44 @@ final class KeptWrites {
 
   private KeptWrites() {}
 
+  /** Whether it has all that somebody keeps, be it itself, and nobody may have later writes. */
   static boolean areTheLast(DataNode replica) {
-    return replica.keepsMore
-        && replica.primary.replicas().stream().noneMatch(other -> mayBeLater(other, replica));
+    return replica.primary.replicas().stream()
+        .filter(keeper -> keeper.keepsMore && (keeper == replica || hasAllOf(replica, keeper)))
+        .anyMatch(
+            keeper ->
+                replica.primary.replicas().stream()
+                    .noneMatch(other -> mayBeLater(other, replica, keeper)));
+  }
+
+  private static boolean hasAllOf(DataNode replica, DataNode keeper) {
+    return !keeper.isDown()
+        && replica.reportedRole == Role.REPLICA
+        && !replica.isIncomplete
+        && FormerPrimary.covers(replica, keeper);
   }
 
   /** A former primary's offset tells nothing: it counts writes that were never confirmed. */
-  private static boolean mayBeLater(DataNode other, DataNode replica) {
+  private static boolean mayBeLater(DataNode other, DataNode replica, DataNode keeper) {
     if (other.isDown() || other.history.isEmpty() || replica.history.isEmpty()) {
       return false;
     }
     String stream = other.history.get().id();
     History own = replica.history.get();
-    boolean isKnown =
-        stream.equals(own.id())
-            || stream.equals(own.previousId())
-            || replica.primary.node().history.filter(h -> h.id().equals(stream)).isPresent();
-    long least = isFormerPrimary(replica) ? 0 : replica.offset;
-    return !isKnown
-        && other.offset > least
-        && (isFormerPrimary(replica) || !isFormerPrimary(other));
+    if (stream.equals(own.id()) || stream.equals(own.previousId()) || isRefused(stream, keeper)) {
+      return false;
+    }
+    return ReplicaSelection.wasNeverSynced(replica)
+        ? other.offset > 0 && !FormerPrimary.covers(replica, other)
+        : other.offset > replica.offset
+            && !(other.keepsMore && ReplicaSelection.wasNeverSynced(other))
+            && !FormerPrimary.isLeftBehindBy(other, replica);
   }
 
-  private static boolean isFormerPrimary(DataNode replica) {
-    return replica.keepsMore && ReplicaSelection.wasNeverSynced(replica);
+  /** Whether the primary came back with this stream. An earlier report tells of the one it lost. */
+  private static boolean isRefused(String stream, DataNode keeper) {
+    DataNode leading = keeper.primary.node();
+    return leading.infoAt >= keeper.keepsMoreSince
+        && leading.history.filter(h -> h.id().equals(stream)).isPresent();
   }
 }

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.LastReport;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Epoch;
@@ -56,8 +57,8 @@ public final class Lossless {
       return false;
     }
     for (DataNode replica : primary.replicas()) {
-      if (!replica.isDown() && replica.link.canSend(1) && replica.cutOff.begin(epoch)) {
-        send(ctx, replica, epoch, true);
+      if (!replica.isDown() && replica.link.canSend(1)) {
+        fence(ctx, replica, epoch);
       }
     }
     return cutOff(primary, epoch).size() >= needed(primary);
@@ -75,9 +76,16 @@ public final class Lossless {
         + " are needed";
   }
 
-  private static void send(Context ctx, DataNode replica, long epoch, boolean up) {
-    replica.link.send(
-        ctx, new Request.FenceReplica(epoch, up), replica.primary.settings.renamedCommands());
+  private static void fence(Context ctx, DataNode replica, long epoch) {
+    WatchedPrimary primary = replica.primary;
+    boolean demotes = primary.isDown() && FormerPrimary.mustBeDemoted(replica);
+    if (demotes ? replica.cutOff.beginDemotion(epoch) : replica.cutOff.begin(epoch)) {
+      Request order =
+          demotes
+              ? new Request.Demote(epoch, ctx.spoken(primary.node().address))
+              : new Request.FenceReplica(epoch, true);
+      replica.link.send(ctx, order, primary.settings.renamedCommands());
+    }
   }
 
   /** One that is loading cannot say yet what it has. */
@@ -104,18 +112,24 @@ public final class Lossless {
    * a report from before its promotion tells of no replicas at all.
    */
   private static boolean mayHaveTheLast(WatchedPrimary primary, DataNode replica) {
+    return !replica.isDown()
+        || lastWords(primary)
+            .filter(last -> replica.link.view().lastValidReply() < last.at())
+            .filter(last -> !last.attached().contains(replica.address))
+            .filter(
+                last ->
+                    primary.replicas().stream()
+                        .anyMatch(other -> !other.isDown() && hasAllOf(last.history(), other)))
+            .isEmpty();
+  }
+
+  /** The last report of the process that had the data, if that has ended. */
+  private static Optional<LastReport> lastWords(WatchedPrimary primary) {
     DataNode leading = primary.node();
-    boolean wasGone =
-        leading.link.isRefused()
-            && leading.hasLed
-            && replica.isDown()
-            && replica.link.view().lastValidReply() < leading.infoAt
-            && !leading.attached.contains(replica.address);
-    return !wasGone
-        || leading.history.isEmpty()
-        || primary.replicas().stream()
-            .filter(other -> !other.isDown())
-            .noneMatch(other -> hasAllOf(leading.history.get(), other));
+    return leading
+        .comeback
+        .beforeLoss(primary)
+        .or(() -> LastReport.of(leading).filter(any -> leading.hasLed && leading.link.isRefused()));
   }
 
   /**
@@ -159,7 +173,7 @@ public final class Lossless {
     return doubt < 0
         || (doubt == 0 && other.offset > best.offset)
         || (doubt > 0 && !KeptWrites.areTheLast(best) && mayBeNewer(other, best, c))
-        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayHaveKeptANewerStream(other, best))
+        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayHaveKeptANewerStream(other, best, c))
         || hasMoreFromBefore(other, best, c);
   }
 
@@ -168,7 +182,7 @@ public final class Lossless {
    * that, as the primary before it does.
    */
   private static boolean hasMoreFromBefore(DataNode other, DataNode best, Circumstances c) {
-    if (!ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.PRIOR))) {
+    if (ReplicaSelection.kinship(best, c).filter(k -> k != History.Kinship.FOREIGN).isEmpty()) {
       return false;
     }
     History known = c.lineage().orElseThrow();
@@ -201,8 +215,11 @@ public final class Lossless {
    * earlier one of that: offsets go on through the primary's restarts, and it may have been the
    * only one to follow the last.
    */
-  private static boolean mayHaveKeptANewerStream(DataNode other, DataNode best) {
+  private static boolean mayHaveKeptANewerStream(DataNode other, DataNode best, Circumstances c) {
+    boolean isOfThePrimary =
+        ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.SAME));
     return other.reportedRole == Role.REPLICA
+        && !(isOfThePrimary && FormerPrimary.isLeftBehindBy(other, best))
         && ReplicaSelection.wasNeverSynced(other)
         && other.follows.equals(Optional.of(other.primary.node().address))
         && other.offset > best.offset
@@ -224,6 +241,9 @@ public final class Lossless {
         || replica.history.isEmpty()
         || primary.node().history.isEmpty()) {
       return false;
+    }
+    if (KeptWrites.areTheLast(replica)) {
+      return true; // It was promoted because the primary had come back with less.
     }
     History own = replica.history.get();
     String stream = primary.node().history.get().id();

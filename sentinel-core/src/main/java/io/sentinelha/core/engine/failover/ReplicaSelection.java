@@ -166,10 +166,12 @@ public final class ReplicaSelection {
     if (!replica.hasInfoSince(c.now, oldestInfo(c))) {
       return Optional.of(Exclusion.INFO_TOO_OLD);
     }
-    if (replica.linkDownMillis > longestWithoutLink(c)) {
-      return Optional.of(Exclusion.LINK_DOWN_TOO_LONG);
+    if (KeptWrites.areTheLast(replica)) {
+      return Optional.empty();
     }
-    return KeptWrites.areTheLast(replica) ? Optional.empty() : unfitData(replica, c);
+    return replica.linkDownMillis > longestWithoutLink(c)
+        ? Optional.of(Exclusion.LINK_DOWN_TOO_LONG)
+        : unfitData(replica, c);
   }
 
   private static Optional<Exclusion> unfitData(DataNode replica, Circumstances c) {
@@ -344,7 +346,11 @@ public final class ReplicaSelection {
   }
 
   static Optional<Kinship> kinship(DataNode replica, Circumstances c) {
-    return c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));
+    Optional<Kinship> plain = c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));
+    boolean isAsGoodAsPrior =
+        plain.equals(Optional.of(Kinship.FOREIGN))
+            && FormerPrimary.hasEverything(replica, c.lineage.orElseThrow());
+    return isAsGoodAsPrior ? Optional.of(Kinship.PRIOR) : plain;
   }
 
   /** A replica reports -1 seconds without its primary when it had none since it started. */

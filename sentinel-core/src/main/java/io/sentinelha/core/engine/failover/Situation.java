@@ -37,7 +37,8 @@ public final class Situation {
             ctx.tuning.of(Period.INFO_PERIOD),
             lineage(ctx, primary),
             node.keys.orElse(0) > 0,
-            node.link.isRefused(),
+            node.link.isRefused()
+                || (primary.settings.isLossless() && node.comeback.lost(primary).isPresent()),
             Long.MAX_VALUE,
             continued(ctx, primary),
             offsetFirst);

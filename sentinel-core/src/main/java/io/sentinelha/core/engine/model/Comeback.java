@@ -1,10 +1,12 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Times;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,8 @@ public final class Comeback {
 
   private Optional<History> history = Optional.empty();
   private long keys;
+  private long reportedAt = Times.NEVER;
+  private List<Endpoint> attached = List.of();
 
   /** Since when the primary serves and has data. */
   private long servingSince = Times.NEVER;
@@ -39,6 +43,8 @@ public final class Comeback {
             .anyMatch(r -> r.history.map(History::id).equals(stream) && r.keys.orElse(0) > 0)) {
       history = before.history;
       keys = before.keys.orElse(0);
+      reportedAt = before.infoAt;
+      attached = before.attached;
     }
   }
 
@@ -62,9 +68,16 @@ public final class Comeback {
   public Optional<History> lost(WatchedPrimary primary) {
     DataNode node = primary.node();
     boolean mayTell = history.isPresent() && !node.isLoading && node.history.isPresent();
-    return mayTell && primary.replicas().stream().anyMatch(r -> hasMore(node, r))
+    return mayTell
+            && primary.replicas().stream()
+                .anyMatch(r -> hasMore(node, r) || hasMoreFromBefore(node, r))
         ? history
         : Optional.empty();
+  }
+
+  /** What it said last before it came back with less; empty unless it did. */
+  public Optional<LastReport> beforeLoss(WatchedPrimary primary) {
+    return lost(primary).map(before -> new LastReport(before, reportedAt, attached));
   }
 
   private boolean hasMore(DataNode node, DataNode replica) {
@@ -92,9 +105,29 @@ public final class Comeback {
     return keepsIt && had > 0 && (isShorter || isEmpty);
   }
 
+  /**
+   * Whether the primary came back with a file from before its promotion, and another node has more
+   * of that time, as the former primary does. Once a replica has followed, newer writes count too.
+   */
+  private boolean hasMoreFromBefore(DataNode node, DataNode other) {
+    History before = history.orElseThrow();
+    History now = node.history.orElseThrow();
+    long held = other.history.map(h -> h.heldOf(before.previousId())).orElse(0L);
+    return node.primary.settings.isLossless()
+        && now.forkedAt() > 0
+        && now.forkedAt() <= Math.min(held, before.forkedAt() - 1)
+        && !other.isDown()
+        && other.priority > 0
+        && node.attached.isEmpty()
+        && node.primary.replicas().stream()
+            .noneMatch(r -> r.history.filter(h -> h.id().equals(now.id())).isPresent());
+  }
+
   void pass(Archive archive) {
     history = archive.optional(History.class, history);
     keys = archive.number(keys);
+    reportedAt = archive.number(reportedAt);
+    attached = archive.list(Endpoint.class, attached);
     servingSince = archive.number(servingSince);
   }
 }

@@ -24,6 +24,9 @@ public final class CutOff {
 
   private long refusedFetchIn = NOTHING;
 
+  /** The epoch in which it was told to be a primary no longer. */
+  private long demotedIn = NOTHING;
+
   /** Whether it has yet to be told in this epoch; true once. */
   public boolean begin(long epoch) {
     boolean isNew = askedIn != epoch;
@@ -31,9 +34,18 @@ public final class CutOff {
     return isNew;
   }
 
+  /** The same for one that must become a replica first. */
+  public boolean beginDemotion(long epoch) {
+    boolean isNew = demotedIn != epoch;
+    demotedIn = epoch;
+    askedIn = epoch;
+    return isNew;
+  }
+
   /** What was said on a connection that is gone may not have been heard. */
   void connectionRenewed() {
     askedIn = confirmedIn;
+    demotedIn = NOTHING;
     answeredIn = confirmedIn;
   }
 
@@ -100,6 +112,7 @@ public final class CutOff {
     confirmedIn = archive.number(confirmedIn);
     reported = archive.number(reported);
     reportedSince = archive.number(reportedSince);
+    demotedIn = archive.number(demotedIn);
     fetchedIn = archive.number(fetchedIn);
     refusedFetchIn = archive.number(refusedFetchIn);
   }

@@ -98,6 +98,8 @@ public final class DataNode {
   /** Whether it keeps its data because its primary came back without some of them. */
   public boolean keepsMore;
 
+  public long keepsMoreSince = Times.NEVER;
+
   /** Whether it had to leave out a command of its primary. */
   public boolean isIncomplete;
 
@@ -287,7 +289,7 @@ public final class DataNode {
 
   private void takeData(NodeInfo info, long now) {
     refusesEmpty = info.refusesEmpty();
-    keepsMore = info.keepsMore();
+    takeRefusal(info, now);
     isIncomplete = info.isIncomplete();
     isLoading = info.isLoading();
     isLongUp = info.isLongUp();
@@ -296,6 +298,17 @@ public final class DataNode {
     keys = info.keys().isPresent() ? info.keys() : keys;
     history = info.history().or(() -> history);
     hasFollowed |= followsPrimary() && info.linkUp().orElse(false);
+  }
+
+  /** One that was promoted or cut off has not asked the primary again: its last word holds. */
+  private void takeRefusal(NodeInfo info, long now) {
+    if (info.keepsMore() && !keepsMore) {
+      keepsMoreSince = now;
+      primary.node().wantInfo(); // With what has it come back?
+    }
+    boolean isSilent = info.fencedIn() != 0 || info.role().equals(Optional.of(Role.PRIMARY));
+    boolean stillHolds = keepsMore && isSilent && followsPrimary() && info.keys().orElse(0) > 0;
+    keepsMore = info.keepsMore() || stillHolds;
   }
 
   private boolean followsPrimary() {
@@ -402,6 +415,7 @@ public final class DataNode {
     refusesEmpty = archive.flag(refusesEmpty);
     if (archive.form() >= 2) {
       keepsMore = archive.flag(keepsMore);
+      keepsMoreSince = archive.number(keepsMoreSince);
       isIncomplete = archive.flag(isIncomplete);
       isLoading = archive.flag(isLoading);
       isInCluster = archive.flag(isInCluster);

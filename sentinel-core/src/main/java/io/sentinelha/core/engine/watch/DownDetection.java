@@ -153,7 +153,8 @@ public final class DownDetection {
       boolean follows =
           replica.reportedRole == Role.REPLICA
               && replica.follows.equals(Optional.of(primary.node().address));
-      if (reachable && follows && replica.keepsMore) {
+      boolean refusedThisOne = replica.follows.equals(Optional.of(primary.node().address));
+      if (!replica.isDown() && refusedThisOne && replica.keepsMore) {
         return true;
       }
       if (reachable && follows) {

@@ -55,6 +55,11 @@ public final class Lineage implements Observer {
             .isPresent()) {
       return; // It differs only from what the primary came back with.
     }
+    boolean hasLostData = world.server(primary.node().address()).orElseThrow().hasEverLostData();
+    if (primary.settings().isLossless()
+        && (hasLostData || (foreign && hasItsBeginning(lost, report)))) {
+      return; // It may be the former primary; that no write is lost has a check of its own.
+    }
     if (neverSynced && foreign && !sharesNewStream(leader, primary, lost, report)) {
       throw new Violation(
           world,
@@ -95,6 +100,12 @@ public final class Lineage implements Observer {
                 + ")");
       }
     }
+  }
+
+  private static boolean hasItsBeginning(Optional<History> lost, NodeInfo node) {
+    return lost.filter(l -> l.forkedAt() > 1)
+        .flatMap(l -> node.history().filter(h -> h.heldOf(l.previousId()) >= l.forkedAt() - 1))
+        .isPresent();
   }
 
   private static boolean followsOn(PrimaryView primary, Optional<History> lost, NodeInfo chosen) {

@@ -275,8 +275,8 @@ record Mutation(
               "lineage forgotten",
               "a replica that is fit goes before one of doubtful data",
               "failover.ReplicaSelection",
-              "return c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));",
-              "return Optional.empty();"),
+              "plain = c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));",
+              "plain = Optional.empty();"),
           engine(
               "never synchronised replica eligible",
               "foreign data that was never synchronised is not promoted",

@@ -1,0 +1,83 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+
+/**
+ * A node of a {@link Lossless} group that was the primary before the present one and has not
+ * followed it yet. It may be the only one that has the last writes of its time, and it may have
+ * more than that: writes that it never confirmed.
+ */
+final class FormerPrimary {
+
+  private FormerPrimary() {}
+
+  /**
+   * Whether it still calls itself a primary, so that it must be made a replica to be cut off. One
+   * that has followed the present primary is left alone: it is its successor, or has lost writes
+   * that the primary may come back with.
+   */
+  static boolean mustBeDemoted(DataNode node) {
+    WatchedPrimary primary = node.primary;
+    DataNode leading = primary.node();
+    if (node.reportedRole != Role.PRIMARY
+        || node.isLoading
+        || node.isAliasOf(leading)
+        || Lossless.isSuccessor(node)) {
+      return false;
+    }
+    return leading.reportedRole == Role.PRIMARY
+        && leading.hasLed
+        && !leading.attached.contains(node.address)
+        && leading
+            .history
+            .flatMap(stream -> node.history.filter(own -> own.heldOf(stream.id()) == 0))
+            .isPresent();
+  }
+
+  /** Whether it has all that the primary began with, and all that any other replica has. */
+  static boolean hasEverything(DataNode node, History lineage) {
+    return node.primary.settings.isLossless()
+        && node.reportedRole == Role.REPLICA
+        && lineage.forkedAt() > 1
+        && node.history.filter(h -> hasBeginningOf(lineage, h)).isPresent()
+        && node.primary.replicas().stream()
+            .filter(other -> other != node && (!other.isDown() || other.cutOff.reported() != 0))
+            .allMatch(other -> other.offset == 0 || covers(node, other));
+  }
+
+  private static boolean hasBeginningOf(History lineage, History own) {
+    return own.heldOf(lineage.previousId()) >= lineage.forkedAt() - 1;
+  }
+
+  /** Whether the data of another node are known to be the beginning of this one's. */
+  static boolean covers(DataNode node, DataNode other) {
+    if (node.history.isEmpty() || other.history.isEmpty()) {
+      return false;
+    }
+    History own = node.history.get();
+    History theirs = other.history.get();
+    long held = own.id().equals(theirs.id()) ? node.offset : own.heldOf(theirs.id());
+    boolean hasOnlyOlder = other.offset < theirs.forkedAt();
+    return Math.max(held, hasOnlyOlder ? own.heldOf(theirs.previousId()) : 0)
+        >= Math.max(1, other.offset);
+  }
+
+  /**
+   * Whether a node has met no primary since its start, and its stream branches off from the one
+   * before that of a replica. Whatever the offsets say, that branch leads nowhere.
+   */
+  static boolean isLeftBehindBy(DataNode node, DataNode replica) {
+    if (node.history.isEmpty() || replica.history.isEmpty()) {
+      return false;
+    }
+    History own = node.history.get();
+    History theirs = replica.history.get();
+    return (ReplicaSelection.wasNeverSynced(node) || node.reportedRole == Role.PRIMARY)
+        && theirs.forkedAt() > 0
+        && !own.id().equals(theirs.id())
+        && own.heldOf(theirs.previousId()) > 0;
+  }
+}

@@ -1,0 +1,160 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.sim.DataServer.Start;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The primary of a lossless group dies, and so does its successor before all follow it. */
+final class SecondFailureTest {
+
+  private static final int LAST_OF_THE_FIRST = 4711;
+  private static final int LAST_OF_THE_SECOND = 4712;
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2)
+          .withDownAfterMillis(1_000)
+          .withFailoverTimeoutMillis(5_000)
+          .withWriteSafety(WriteSafety.LOSSLESS);
+
+  private World world = World.of(7, 3, 2, SETTINGS);
+
+  private DataServer first() {
+    return world.data(1);
+  }
+
+  private DataServer second() {
+    return world.data(2);
+  }
+
+  private DataServer third() {
+    return world.data(3);
+  }
+
+  /** It leaves writes behind that nobody has confirmed. */
+  private void theFirstDies() {
+    second().setPriority(1);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(11_000);
+    first().append(LAST_OF_THE_FIRST);
+    world.run(100);
+    world.servers().forEach(server -> world.network.cut(first(), server));
+    for (int unconfirmed = 1; unconfirmed <= 50; unconfirmed++) {
+      first().append(unconfirmed);
+    }
+    first().kill();
+    world.servers().forEach(server -> world.network.mend(first(), server));
+    world.until("all name the second", () -> isNamed(second()), 5_000);
+  }
+
+  private void theThirdFollowsTheSecond() {
+    world.until("the third follows", third()::isLinked, 5_000);
+    second().append(LAST_OF_THE_SECOND);
+    world.run(11_000); // Everybody has its report.
+  }
+
+  private boolean isNamed(DataServer server) {
+    return world.supervisors().stream()
+        .allMatch(s -> s.addressOf(PRIMARY).equals(Optional.of(server.address)));
+  }
+
+  private void assertTakesOver(DataServer heir, int lastWrite) {
+    world.until(heir + " takes over", () -> heir.isPrimary() && isNamed(heir), 40_000);
+    assertThat(heir.data().contains(lastWrite)).isTrue();
+    assertThat(world.supervisors())
+        .flatMap(s -> s.notices)
+        .noneMatch(notice -> notice.event().equals("+failover-unsafe"));
+  }
+
+  @Test
+  void theLastReplicaReplacesAnEmptySuccessorWithoutTheFirstPrimary() {
+    theFirstDies();
+    theThirdFollowsTheSecond();
+    second().kill();
+    second().restart(Start.EMPTY);
+
+    assertTakesOver(third(), LAST_OF_THE_SECOND);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DATA", "EMPTY"})
+  void theFirstPrimaryIsCutOffWhenItReturnsAsOne(Start with) {
+    theFirstDies();
+    theThirdFollowsTheSecond();
+    second().powerOff();
+    world.run(10_000);
+    assertThat(third().isPrimary()).as("the first may have followed meanwhile").isFalse();
+
+    first().restart(with);
+
+    assertTakesOver(third(), LAST_OF_THE_SECOND);
+    world.until("the first follows", first()::isLinked, 5_000);
+  }
+
+  @Test
+  void theFirstPrimaryTakesOverAgainIfNobodyElseHasItsLastWrites() {
+    world.network.cut(second(), third());
+    second().setPriority(1);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.network.cut(first(), third());
+    first().append(LAST_OF_THE_FIRST);
+    world.run(100);
+    first().kill();
+    world.until("all name the second", () -> isNamed(second()), 5_000);
+    world.run(1_000);
+    second().kill();
+
+    first().restart();
+
+    assertTakesOver(first(), LAST_OF_THE_FIRST);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OLD", "EMPTY"})
+  void theFirstOfTwoDoesNotCopyASuccessorThatCameBackWithLess(Start with) {
+    world = World.of(7, 3, 1, SETTINGS);
+    theFirstDies();
+    world.run(500);
+    second().kill();
+    second().restart(with);
+    second().setGuard(Guard.OFF.withSyncReplicas(1));
+    second().append(1); // A client's write that is never confirmed.
+
+    first().restart();
+
+    assertTakesOver(first(), LAST_OF_THE_FIRST);
+  }
+
+  /** The supervisors hear of the refusal, but never of what the successor came back with. */
+  @Test
+  void aRefusalOfTheFirstPrimaryDoesNotOutrankLaterWrites() {
+    world.addClient(PRIMARY, true, 200);
+    second().setPriority(1);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(3_000);
+    world.network.cut(first(), second());
+    world.supervisors().forEach(s -> world.network.cut(first(), s));
+    world.network.cut(first(), third());
+    world.until("all name the second", () -> isNamed(second()), 8_000);
+    world.supervisors().forEach(s -> world.network.mend(first(), s));
+    world.until("the first is told", () -> !first().isPrimary(), 20_000);
+    theThirdFollowsTheSecond();
+
+    world.supervisors().forEach(s -> world.network.cut(second(), s));
+    world.network.cut(second(), third());
+    world.network.mend(first(), second());
+    second().kill();
+    second().restart(Start.EMPTY);
+    first().replication().connect();
+
+    assertTakesOver(third(), LAST_OF_THE_SECOND);
+    assertThat(first().promotions).isZero();
+  }
+}
