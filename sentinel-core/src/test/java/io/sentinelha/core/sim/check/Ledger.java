@@ -54,6 +54,7 @@ public final class Ledger implements Observer {
   private boolean[] known = new boolean[256];
   private final List<Turn> turns = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
+  private final BitSet missedByNoReplica = new BitSet();
   private int acknowledged;
 
   public Ledger(World world) {
@@ -101,6 +102,19 @@ public final class Ledger implements Observer {
   @Override
   public void replaced(DataServer node, Dataset before, Discard why) {
     losses.add(new Loss(node, node.isPrimary(), world.scheduler.now(), why, writesOf(before)));
+    if (why == Discard.OLD_FILE && node.isPrimary()) {
+      List<DataServer> replicas =
+          world.dataOf(node.group).stream().filter(s -> !s.isPrimary() && s.isAlive()).toList();
+      BitSet unmissed = writesOf(before);
+      unmissed.andNot(writesOf(node.data()));
+      replicas.forEach(replica -> unmissed.andNot(writesOf(replica.data())));
+      missedByNoReplica.or(unmissed);
+    }
+  }
+
+  /** Whether a primary came back with a file that lacks it, and its replicas lacked it as well. */
+  boolean isMissedByNoReplica(Lost lost) {
+    return missedByNoReplica.get(lost.write());
   }
 
   private BitSet writesOf(Dataset data) {

@@ -21,13 +21,16 @@ public interface WriteRule {
    */
   void check(World world, Ledger ledger);
 
-  /** Replicas had every write before a client heard that it was taken. */
+  /**
+   * Replicas had every write before a client heard that it was taken. The promise ends where the
+   * only other copy is on a former primary, and the present one comes back with an old file.
+   */
   private static void whatIsPromisedIsKept(World world, Ledger ledger) {
     if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {
       return;
     }
     for (Ledger.Lost lost : ledger.close()) {
-      if (lost.takenBy().guard().isSynchronous()) {
+      if (lost.takenBy().guard().isSynchronous() && !ledger.isMissedByNoReplica(lost)) {
         throw new Violation(world, "a lossless group loses no acknowledged write", lost.toString());
       }
     }

@@ -85,7 +85,7 @@ public record Plan(
         pick(random, 2, 2, 5, 20, 60),
         pick(random, 3, 5, 5, 30, 150),
         pick(random, 0, 0, 2_000, 20_000),
-        faults(random));
+        losesADisk(seed) ? List.of() : faults(random));
   }
 
   /** In so many worlds, one has somebody who orders switchovers amid all that. */
@@ -94,9 +94,19 @@ public record Plan(
   /** In so many worlds, one promises that no acknowledged write is lost. */
   private static final int SEEDS_PER_PROMISE = 5;
 
+  /**
+   * In so many worlds, one makes that promise and has a primary that loses its disk. Nothing else
+   * befalls it, and every replica may be promoted: beyond that the promise does not hold.
+   */
+  private static final int SEEDS_PER_LOST_DISK = 5 * SEEDS_PER_PROMISE;
+
   /** Whether the world of a seed makes that promise. */
   public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_PROMISE == 2;
+  }
+
+  private static boolean losesADisk(long seed) {
+    return seed % SEEDS_PER_LOST_DISK == 22;
   }
 
   private static int pick(SplittableRandom random, int... among) {
@@ -154,7 +164,8 @@ public record Plan(
       world.addGroup(String.valueOf((char) ('p' + i)), replicas);
     }
     for (DataServer server : world.servers()) {
-      server.setPriority(pick(random, 100, 100, 100, 100, 10, 1, 0));
+      int priority = pick(random, 100, 100, 100, 100, 10, 1, 0);
+      server.setPriority(losesADisk(seed) ? Math.max(1, priority) : priority);
       server.setGuard(settings.enforcedGuard());
     }
     populate(world);
@@ -214,6 +225,9 @@ public record Plan(
     }
     if (world.seed % SEEDS_PER_OPERATOR == 0) {
       Operator.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
+    }
+    if (losesADisk(world.seed)) {
+      Amnesia.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
     }
     return storm;
   }

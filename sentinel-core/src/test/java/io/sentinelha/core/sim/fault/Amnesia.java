@@ -1,0 +1,82 @@
+package io.sentinelha.core.sim.fault;
+
+import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.sim.DataServer;
+import io.sentinelha.core.sim.DataServer.Start;
+import io.sentinelha.core.sim.Observer;
+import io.sentinelha.core.sim.World;
+import java.util.Optional;
+import java.util.SplittableRandom;
+
+/**
+ * One primary of a lossless group loses its disk: the first one, or one that has just been promoted
+ * in its place. Every write that it acknowledged is on another server, too.
+ */
+final class Amnesia implements Observer {
+
+  private static final long SALT = 0xd15cL;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final long until;
+  private boolean awaitsSuccessor;
+
+  private Amnesia(World world, long until) {
+    this.world = world;
+    this.random = new SplittableRandom(world.seed ^ SALT);
+    this.until = until;
+  }
+
+  static void comes(World world, long from, long within) {
+    Amnesia amnesia = new Amnesia(world, world.scheduler.now() + from + within);
+    world.observe(amnesia);
+    world.scheduler.in(from + amnesia.random.nextLong(within / 2), amnesia::begin);
+  }
+
+  private void begin() {
+    Optional<DataServer> primary =
+        world.servers().stream().filter(s -> s.isPrimary() && s.isRunning()).findFirst();
+    awaitsSuccessor = random.nextInt(3) > 0;
+    if (awaitsSuccessor) {
+      primary.ifPresent(node -> kill(node, Start.DATA, 2_000 + random.nextLong(15_000)));
+    } else {
+      primary.ifPresent(this::strike);
+    }
+  }
+
+  @Override
+  public void promoted(DataServer node) {
+    if (awaitsSuccessor) {
+      awaitsSuccessor = false;
+      world.scheduler.in(some(), () -> strike(node));
+    }
+  }
+
+  private void strike(DataServer node) {
+    if (node.isPrimary() && node.isRunning()) {
+      kill(node, random.nextInt(3) == 0 ? Start.OLD : Start.EMPTY, some());
+    }
+  }
+
+  private void kill(DataServer node, Start with, long millis) {
+    if (world.scheduler.now() >= until) {
+      return;
+    }
+    node.kill();
+    world.scheduler.in(
+        millis,
+        () -> {
+          if (!node.isAlive()) {
+            node.restart(with);
+            if (with == Start.EMPTY && random.nextBoolean()) { // Only the supervisors set that.
+              node.setGuard(Guard.OFF.withSyncReplicas(node.guard().syncReplicas()));
+            }
+          }
+        });
+  }
+
+  /** Moments matter as much as seconds. */
+  private long some() {
+    return 1 + random.nextLong(random.nextBoolean() ? 300 : 4_000);
+  }
+}
