@@ -95,7 +95,7 @@ public sealed interface Event
   /**
    * A host name was looked up.
    *
-   * @param address what it leads to; empty when that cannot be found out
+   * @param address what it leads to; empty when it never led anywhere, or has been given up
    */
   @Since(2)
   record LookedUp(String name, Optional<String> address) implements Event {}

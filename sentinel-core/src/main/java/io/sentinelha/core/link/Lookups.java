@@ -62,7 +62,7 @@ final class Lookups implements AutoCloseable {
   /**
    * Begins with what is remembered.
    *
-   * @param news told of every answer
+   * @param news told of every answer; of no address if DNS works and does not know the name
    */
   Lookups(
       Resolver resolver,
@@ -162,8 +162,31 @@ final class Lookups implements AutoCloseable {
           .addKeyValue("instead", address.orElse("nothing"))
           .log("a host name cannot be looked up");
     }
-    news.accept(host, address);
+    news.accept(host, found.isEmpty() && isGone(host) ? Optional.empty() : address);
     waiting.complete(address);
+  }
+
+  /** Whether a name that was not found has been given up: another of its domain is found. */
+  private boolean isGone(String host) {
+    Optional<String> neighbour;
+    synchronized (names) {
+      neighbour =
+          names.entrySet().stream()
+              .filter(other -> other.getValue().address.isPresent() && !other.getValue().hasFailed)
+              .map(Map.Entry::getKey)
+              .filter(other -> domainOf(other).equals(domainOf(host)))
+              .findFirst();
+    }
+    try {
+      return neighbour.isPresent() && !resolver.find(neighbour.get()).isEmpty();
+    } catch (UnknownHostException | RuntimeException e) {
+      return false; // It is DNS that fails.
+    }
+  }
+
+  private static String domainOf(String host) {
+    int dot = host.indexOf('.');
+    return dot < 0 ? "" : host.substring(dot);
   }
 
   @Override

@@ -100,4 +100,23 @@ final class LookupsTest {
       assertThat(find(lookups, "a")).contains("10.0.0.2");
     }
   }
+
+  @Test
+  void aNameIsGivenUpOnlyIfAnotherOfItsDomainIsFound() throws Exception {
+    Lookups.Resolver dns =
+        name -> {
+          if (name.startsWith("gone")) {
+            throw new UnknownHostException(name);
+          }
+          return List.of("10.0.0.1");
+        };
+    Map<String, String> known =
+        Map.of("a.here", "10.0.0.1", "gone.here", "10.0.0.2", "gone.there", "10.0.0.3");
+    try (Lookups lookups = new Lookups(dns, known, (n, a) -> news.add(a))) {
+      assertThat(find(lookups, "gone.here")).contains("10.0.0.2");
+      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEmpty();
+      find(lookups, "gone.there");
+      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("10.0.0.3");
+    }
+  }
 }

@@ -89,10 +89,15 @@ public final class Context {
     if (names.isClear(host)) {
       return true;
     }
+    lookUp(host, primary);
+    return false;
+  }
+
+  /** Has a name looked up, unless that is under way. */
+  public void lookUp(String host, String primary) {
     if (identity.resolvesNames() && names.want(host, primary)) {
       emit(new Effect.LookUp(host));
     }
-    return false;
   }
 
   /** Whether somebody's vote and opinion count. */

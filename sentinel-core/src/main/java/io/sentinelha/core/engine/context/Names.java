@@ -33,6 +33,9 @@ public final class Names {
   private final Map<String, String> addresses;
   private final Set<Wanted> wanted = new LinkedHashSet<>();
 
+  /** Names that DNS knows no more. Their last addresses may be somebody else's by now. */
+  private final Set<String> gone = new LinkedHashSet<>();
+
   Names(Map<String, String> remembered) {
     addresses = new LinkedHashMap<>(remembered);
   }
@@ -50,6 +53,24 @@ public final class Names {
   /** Whether it is known which machine is meant. */
   boolean isClear(String host) {
     return addresses.containsKey(host) || !HostName.isName(host);
+  }
+
+  /** Notes whether a name has been found. */
+  public void found(String name, boolean isFound) {
+    if (isFound) {
+      gone.remove(name);
+    } else if (addresses.containsKey(name)) {
+      gone.add(name);
+    }
+  }
+
+  public boolean isGone(Endpoint at) {
+    return gone.contains(at.host());
+  }
+
+  /** Whether somebody who speaks of the same place means a node. A name outranks a lost one. */
+  public boolean mayMean(Endpoint said, Endpoint node) {
+    return !isGone(node) || !HostName.isName(said.host());
   }
 
   /** Notes what a name leads to; whether that is news. */
@@ -97,6 +118,7 @@ public final class Names {
       for (Lead lead : archive.list(Lead.class, leads)) {
         addresses.put(lead.name(), lead.address());
       }
+      gone.addAll(archive.list(String.class, List.copyOf(gone)));
       wanted.addAll(archive.list(Wanted.class, List.copyOf(wanted)));
     }
   }

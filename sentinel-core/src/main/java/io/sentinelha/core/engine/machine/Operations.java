@@ -256,6 +256,7 @@ final class Operations {
   /** Whoever spoke of the name is asked again, and can be understood now. */
   void lookedUp(Event.LookedUp news) {
     Optional<String> address = news.address();
+    ctx.names.found(news.name(), address.isPresent());
     Endpoint former = ctx.names.place(new Endpoint(news.name(), 0));
     if (address.isPresent() && ctx.names.learn(news.name(), address.get())) {
       if (!HostName.isName(former.host()) && !ctx.identity.announcesNames()) {

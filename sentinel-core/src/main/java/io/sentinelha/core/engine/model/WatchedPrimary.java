@@ -251,16 +251,20 @@ public final class WatchedPrimary extends Sleeper {
     return nodes().stream()
         .map(n -> n.address)
         .filter(address -> ctx.names.place(address).equals(place))
+        .filter(address -> address.equals(node.address) || ctx.names.mayMean(at, address))
         .findFirst()
         .orElse(at);
   }
 
-  /** See {@link Nodes#servesAnother}; to mend its role would erase that group's data. */
+  /**
+   * Whether a stranger may have a replica's address: its name is gone, or see {@link
+   * Nodes#servesAnother}. To mend its role would erase the stranger's data.
+   */
   public boolean hasLostToAnother(DataNode replica) {
     return !ctx.release.isFirst()
         && !(replica.reportedRole == Role.REPLICA
             && replica.follows.equals(Optional.of(node().address)))
-        && registry.servesAnother(replica);
+        && (ctx.names.isGone(replica.address) || registry.servesAnother(replica));
   }
 
   /** The addresses by which the nodes are known, by where they are. */
@@ -270,7 +274,10 @@ public final class WatchedPrimary extends Sleeper {
     }
     Map<Endpoint, Endpoint> places = new HashMap<>();
     for (DataNode each : nodes()) {
-      places.putIfAbsent(ctx.names.place(each.address), each.address);
+      places.merge(
+          ctx.names.place(each.address),
+          each.address,
+          (first, next) -> !first.equals(node.address) && ctx.names.isGone(first) ? next : first);
     }
     return places;
   }

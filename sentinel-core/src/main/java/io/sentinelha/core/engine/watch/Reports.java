@@ -45,6 +45,9 @@ public final class Reports {
     if (node == primary.node()) {
       takeReplicas(ctx, primary, info);
     }
+    if (ctx.names.isGone(node.address)) {
+      ctx.lookUp(node.address.host(), primary.name); // It answers, so the name may be back.
+    }
     node.reported(info, ctx.now);
     takeProgress(primary, node);
     info.role().ifPresent(role -> takeRole(ctx, primary, node, role));
@@ -88,7 +91,8 @@ public final class Reports {
     Map<Endpoint, Endpoint> places = primary.places();
     primary.forgetDoubles(places);
     for (Endpoint said : info.replicas()) {
-      Endpoint address = places.getOrDefault(ctx.names.place(said), said);
+      Endpoint there = places.getOrDefault(ctx.names.place(said), said);
+      Endpoint address = ctx.names.mayMean(said, there) ? there : said;
       if (!primary.has(address) && ctx.isClear(address.host(), primary.name)) {
         primary.addReplica(address);
         primary

@@ -200,4 +200,55 @@ final class HostNamesTest {
     assertThat(subject.primary().peers()).isEmpty();
     assertThat(subject.primary().replicas()).isEmpty();
   }
+
+  private static void isGone(Subject subject, Endpoint name) {
+    subject.feed(new Event.LookedUp(name.host(), Optional.empty()));
+  }
+
+  @Test
+  void aReplicaThatGetsTheAddressOfOneWhoseNameIsGoneKeepsItsOwnName() {
+    Endpoint heir = new Endpoint("redis-3", 6379);
+    Subject subject = subject(true, REPLICA);
+    leads(subject, PRIMARY, "10.0.0.1");
+    leads(subject, REPLICA, "10.0.0.2");
+    isGone(subject, REPLICA);
+    leads(subject, heir, "10.0.0.2");
+    subject.connect(PRIMARY);
+
+    for (int report = 0; report < 2; report++) {
+      subject.tell(PRIMARY, "role:master\r\nslave0:ip=redis-3,port=6379,state=online");
+    }
+
+    assertThat(subject.primary().replicas()).extracting(r -> r.address()).containsExactly(heir);
+  }
+
+  @Test
+  void whoAnswersAtTheLastAddressOfANameThatIsGoneIsNotMadeAReplica() {
+    Subject subject = subject(true, REPLICA);
+    leads(subject, PRIMARY, "10.0.0.1");
+    leads(subject, REPLICA, "10.0.0.2");
+    isGone(subject, REPLICA);
+    subject.connect(PRIMARY);
+    subject.connect(REPLICA);
+
+    bothSayThatTheyLead(subject);
+    assertThat(subject.announced()).noneMatch(line -> line.startsWith("+convert-to-slave"));
+    assertThat(subject.effects).contains(new Effect.LookUp("redis-2"));
+
+    leads(subject, REPLICA, "10.0.0.2");
+    bothSayThatTheyLead(subject);
+    assertThat(subject.announced()).anyMatch(line -> line.startsWith("+convert-to-slave"));
+  }
+
+  private static void bothSayThatTheyLead(Subject subject) {
+    for (int look = 0; look < 40; look++) {
+      for (Endpoint node : List.of(PRIMARY, REPLICA)) {
+        Effect.Open channel = subject.channel(node);
+        subject.feed(
+            new Event.PingAnswered(channel.link(), channel.attempt(), Event.PingReply.PONG));
+        subject.tell(node, "role:master");
+      }
+      subject.pass(300);
+    }
+  }
 }
