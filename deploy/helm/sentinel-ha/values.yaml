@@ -21,6 +21,9 @@ commonConfiguration: |
 
 replica:
   replicaCount: 3 # The master included.
+  # A master with fewer replicas refuses writes. With 0, a master's pod that is replaced without a
+  # hand-over takes writes that are lost: for as long as DNS remembers its former address.
+  minReplicasToWrite: 1
   podAntiAffinityPreset: hard # hard: one pod per node; soft: where possible.
   nodeSelector: {}
   tolerations: []

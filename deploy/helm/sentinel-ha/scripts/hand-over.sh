@@ -1,8 +1,20 @@
 #!/bin/bash
 # The stop hook of a data pod: a master hands over first, so that no write is lost.
-for supervisor in $SUPERVISORS; do
-  ask=(timeout 12 redis-cli -e -h "$supervisor" -p 26379 sentinel)
-  read -r master < <("${ask[@]}" get-master-addr-by-name "$MASTER_SET") || continue
-  if [ "$master" != "$OWN_NAME" ] || "${ask[@]}" switchover "$MASTER_SET"; then exit 0; fi
+read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
+
+# A replica that was just replaced is down for the supervisors until DNS knows its new address.
+# The pod has 90 seconds; there is no waiting without a replica or without a supervisor.
+while ((SECONDS < 60)); do
+  answered=
+  for supervisor in "${supervisors[@]}"; do
+    ask=(timeout 12 redis-cli -e -h "$supervisor" -p 26379 sentinel)
+    read -r master < <("${ask[@]}" get-master-addr-by-name "$MASTER_SET") || continue
+    if [ "$master" != "$OWN_NAME" ] || "${ask[@]}" switchover "$MASTER_SET"; then exit 0; fi
+    answered=yes
+  done
+  if ! [[ $answered && $(timeout 3 redis-cli info replication) =~ connected_slaves:[1-9] ]]; then
+    break
+  fi
+  sleep 2
 done
 exit 1

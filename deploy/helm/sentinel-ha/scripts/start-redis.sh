@@ -1,7 +1,6 @@
 #!/bin/bash
 # Starts in the role that a majority of the supervisors gives this pod, and never guesses.
 set -eu
-read -ra supervisors <<<"$SUPERVISORS"
 # The last that they said, as "epoch host": it shows when they have lost their volumes.
 note=${DATA_DIR:-/data}/last-master
 
@@ -9,8 +8,9 @@ ask() { timeout 3 redis-cli -e -h "$1" -p 26379 sentinel "$2" "$MASTER_SET"; }
 
 # Prints the epoch of the configuration and the master's host.
 named_by_majority() {
-  local supervisor fields address said
+  local supervisors supervisor fields address said
   local -A votes=()
+  read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
   for supervisor in "${supervisors[@]}"; do
     fields=$(ask "$supervisor" master) && [[ $fields =~ config-epoch.([0-9]+) ]] || continue
     address=$(ask "$supervisor" get-master-addr-by-name) && [ -n "$address" ] || continue

@@ -86,6 +86,18 @@ env:
   {{- end }}
 {{- end }}
 
+{{- define "ha.redisConf" -}}
+{{- $least := int .Values.replica.minReplicasToWrite -}}
+{{- if and (gt $least 0) (ge (add1 $least) (int .Values.replica.replicaCount)) -}}
+{{- fail "replica.replicaCount must exceed replica.minReplicasToWrite by 2, or every restart of a replica stops all writes: raise the first, or lower the second" -}}
+{{- end -}}
+dir /data
+protected-mode no
+min-replicas-to-write {{ $least }}
+min-replicas-max-lag 3
+{{ .Values.commonConfiguration }}
+{{- end }}
+
 {{- define "ha.sentinelConf" -}}
 {{- $s := .Values.sentinel -}}
 metrics-port 9121

@@ -4,10 +4,10 @@ metadata:
   name: {{ include "ha.name" . }}
 data:
   sentinel.conf: | {{- include "ha.sentinelConf" . | nindent 4 }}
-  redis.conf: |
-    dir /data
-    protected-mode no
-    {{- .Values.commonConfiguration | nindent 4 }}
+  redis.conf: | {{- include "ha.redisConf" . | nindent 4 }}
+  # Here and not in the pods' environment: a change of their number must not restart the data pods.
+  supervisors: |
+    {{ range until (int .Values.sentinel.replicaCount) }}{{ include "ha.name" $ }}-sentinel-{{ . }}.{{ include "ha.domain" $ }} {{ end }}
   {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}
 {{- if and .Values.auth.enabled (not .Values.auth.existingSecret) }}
 ---

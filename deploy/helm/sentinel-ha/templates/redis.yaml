@@ -1,4 +1,4 @@
-{{ include "ha.statefulSet" (dict "root" . "component" "redis" "values" .Values.replica "config" .Values.commonConfiguration) }}
+{{ include "ha.statefulSet" (dict "root" . "component" "redis" "values" .Values.replica "config" (include "ha.redisConf" .)) }}
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 90
       containers:
@@ -16,5 +16,3 @@
             exec:
               command: [bash, -c, '[[ $(redis-cli info) =~ [[:space:]]loading:0.*(role:master|master_link_status:up) ]]']
           {{- include "ha.container" . | nindent 10 }}
-            - name: SUPERVISORS
-              value: "{{ range until (int .Values.sentinel.replicaCount) }}{{ include "ha.name" $ }}-sentinel-{{ . }}.{{ include "ha.domain" $ }} {{ end }}"

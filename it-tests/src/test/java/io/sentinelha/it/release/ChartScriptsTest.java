@@ -22,7 +22,11 @@ final class ChartScriptsTest {
       """
       case "$*" in
         *"sentinel master"*) printf 'name\\nm\\nconfig-epoch\\n%s\\nquorum\\n2\\n' "$EPOCH" ;;
-        *get-master-addr*) printf '%s\\n6379\\n' "$NAMED" ;;
+        *get-master-addr*)
+          if [ "$(grep -c "^$3 " hellos)" -ge 2 ]; then NAMED=${HEEDED:-pod1}; fi
+          printf '%s\\n6379\\n' "$NAMED" ;;
+        *switchover*) echo "$3" >>switchovers; [ "$(wc -l <switchovers)" -gt 4 ] ;;
+        *"info replication") echo "connected_slaves:$LINKED" ;;
         *myid) echo "id-$3" ;;
         *role) echo "$ROLE" ;;
         *publish*) echo "$3 $8" >>"$DATA_DIR/hellos" ;;
@@ -35,6 +39,8 @@ final class ChartScriptsTest {
   void standIns() throws IOException {
     program("redis-cli", CLI);
     program("redis-server", "echo started; cat");
+    Files.writeString(folder.resolve("supervisors"), "a b c \n");
+    Files.createFile(folder.resolve("hellos"));
     program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // One look, and no second one.
   }
 
@@ -61,19 +67,42 @@ final class ChartScriptsTest {
     assertThat(note()).hasContent("3 pod1");
   }
 
+  /** A supervisor heeds a hello only when it has looked the name up. */
   @Test
   void eachSupervisorIsRemindedByAnotherUnlessTheirMasterRuns() throws IOException {
     Files.writeString(note(), "3 pod1\n");
 
     assertThat(run("remind.sh", 0, "pod0", "master")).contains("would lose what pod1 lacks");
-    assertThat(folder.resolve("hellos")).doesNotExist();
+    assertThat(folder.resolve("hellos")).isEmptyFile();
 
-    run("remind.sh", 0, "pod0", "slave");
-    assertThat(Files.readAllLines(folder.resolve("hellos")))
+    program("sleep", "");
+    assertThat(run("remind.sh", 0, "pod0", "slave")).contains("c names pod1");
+    assertThat(Files.readAllLines(folder.resolve("hellos")).stream().distinct())
         .containsExactly(
             "a c,26379,id-c,3,m,pod1,6379,3",
             "b a,26379,id-a,3,m,pod1,6379,3",
             "c b,26379,id-b,3,m,pod1,6379,3");
+  }
+
+  @Test
+  void aReminderThatIsNotHeededSaysSo() throws IOException {
+    Files.writeString(note(), "3 pod1\n");
+    program("sleep", "");
+
+    assertThat(run("remind.sh", 0, "pod0", "slave HEEDED=pod0"))
+        .contains("a still does not name pod1")
+        .doesNotContain("names pod1");
+  }
+
+  /** The fifth order is carried out. */
+  @ParameterizedTest
+  @CsvSource({"1, 5", "0, 3"})
+  void aMasterTriesToHandOverAsLongAsItHasAReplica(int linked, int orders) throws IOException {
+    program("sleep", "");
+
+    run("hand-over.sh", 0, "pod0", "master LINKED=" + linked);
+
+    assertThat(Files.readAllLines(folder.resolve("switchovers"))).hasSize(orders);
   }
 
   private Path note() {
@@ -86,7 +115,7 @@ final class ChartScriptsTest {
   }
 
   private String run(String script, int epoch, String named, String role) throws IOException {
-    String pod = "PATH=$PWD:$PATH DATA_DIR=$PWD SUPERVISORS='a b c' MASTER_SET=m OWN_NAME=pod0";
+    String pod = "PATH=$PWD:$PATH DATA_DIR=$PWD CONFIG_DIR=$PWD MASTER_SET=m OWN_NAME=pod0";
     String world = " EPOCH=" + epoch + " NAMED=" + named + " ROLE=" + role;
     return Programs.run(
         folder, "sh", "-c", pod + world + " bash \"$0\" || true", "" + SCRIPTS.resolve(script));
