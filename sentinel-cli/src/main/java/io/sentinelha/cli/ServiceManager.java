@@ -34,7 +34,14 @@ final class ServiceManager {
    */
   static ServiceManager of(Supervision supervised, @Nullable String path) {
     boolean wanted = supervised == Supervision.SYSTEMD || supervised == Supervision.AUTO;
-    if (!wanted || path == null || path.isEmpty()) {
+    if (path == null || path.isEmpty()) {
+      return new ServiceManager(Optional.empty());
+    }
+    if (!wanted) {
+      log.warn(
+          "{} is set, but systemd is told nothing: a unit of Type=notify needs the line"
+              + " \"supervised auto\" in the configuration, or it is stopped again",
+          VARIABLE);
       return new ServiceManager(Optional.empty());
     }
     return new ServiceManager(Optional.of(path.startsWith("@") ? "\0" + path.substring(1) : path));
