@@ -222,11 +222,11 @@ final class LostWritesTest {
   /** Replicas that have more cannot be heard before; this one loads for four seconds. */
   @Test
   void theTimeInWhichNothingIsConfirmedBeginsWhenTheDataAreLoaded() throws Exception {
-    master.line("DEBUG POPULATE 39");
+    master.line("DEBUG POPULATE 4000");
     master.line("SAVE");
     int port = master.port();
     master.close();
-    String slow = "--sync-replicas 1 --sync-replicas-timeout 100 --key-load-delay 100000";
+    String slow = "--sync-replicas 1 --sync-replicas-timeout 100 --key-load-delay 1000";
     master = Node.ours(port, folder.resolve("one"), slow.split(" "));
 
     AtomicLong stillLoadingAt = new AtomicLong(System.nanoTime());
