@@ -24,7 +24,14 @@ final class SecondFailureTest {
           .withFailoverTimeoutMillis(5_000)
           .withWriteSafety(WriteSafety.LOSSLESS);
 
-  private World world = World.of(7, 3, 2, SETTINGS);
+  private World world = bundled(3, 2);
+
+  /** Every server has sync-replicas in its file. */
+  private static World bundled(int supervisors, int replicas) {
+    World made = World.of(7, supervisors, replicas, SETTINGS);
+    made.servers().forEach(server -> server.setGuard(SETTINGS.enforcedGuard()));
+    return made;
+  }
 
   private DataServer first() {
     return world.data(1);
@@ -119,7 +126,7 @@ final class SecondFailureTest {
   @ParameterizedTest
   @EnumSource(names = {"OLD", "EMPTY"})
   void theFirstOfTwoDoesNotCopyASuccessorThatCameBackWithLess(Start with) {
-    world = World.of(7, 3, 1, SETTINGS);
+    world = bundled(3, 1);
     theFirstDies();
     world.run(500);
     second().kill();
@@ -156,5 +163,62 @@ final class SecondFailureTest {
 
     assertTakesOver(third(), LAST_OF_THE_SECOND);
     assertThat(first().promotions).isZero();
+  }
+
+  /** The first primary is still fenced then, so that somebody would affirm the second. */
+  @Test
+  void aSuccessorWithAnOldFileStaysDownWhenTheLeaderDiesAfterThePromotion() {
+    theFirstDies();
+    world.until("the third follows", third()::isLinked, 5_000);
+    second().append(LAST_OF_THE_SECOND);
+    world.run(100);
+    world.supervisors().forEach(s -> s.notices.clear());
+    first().restart();
+    world.network.cut(first(), second());
+    second().kill();
+    second().restart(Start.OLD);
+    assertThat(second().data().contains(LAST_OF_THE_SECOND)).isFalse();
+    third().replication().stopFollowing();
+    third().replication().connect();
+    for (int millis = 0; millis < 20_000 && !third().isPrimary(); millis++) {
+      world.run(1);
+    }
+    Supervisor leader =
+        world.supervisors().stream()
+            .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+selected-slave")))
+            .findFirst()
+            .orElseThrow();
+
+    leader.kill();
+    world.network.mend(first(), second());
+    world.run(10_000);
+    leader.restart();
+
+    assertTakesOver(third(), LAST_OF_THE_SECOND);
+  }
+
+  /** Replicas that were fenced before it came back never refuse it; only their data tell. */
+  @Test
+  void aPrimaryWithAnOldFileIsNotAffirmedWhileAReplicaIsWaitedFor() {
+    world = bundled(5, 3);
+    second().setPriority(1);
+    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(11_000);
+    first().append(LAST_OF_THE_FIRST);
+    world.run(100);
+    DataServer late = world.data(4);
+    late.powerOff();
+    world.network.cut(first(), late);
+    first().powerOff();
+    world.run(8_000);
+    first().restart(Start.OLD);
+    assertThat(first().data().contains(LAST_OF_THE_FIRST)).isFalse();
+    world.run(8_000);
+
+    late.restart();
+
+    assertTakesOver(second(), LAST_OF_THE_FIRST);
+    world.run(10_000);
+    assertThat(isNamed(second())).isTrue();
   }
 }

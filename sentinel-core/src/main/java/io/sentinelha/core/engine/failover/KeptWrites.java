@@ -40,11 +40,28 @@ final class KeptWrites {
     if (stream.equals(own.id()) || stream.equals(own.previousId()) || isRefused(stream, keeper)) {
       return false;
     }
+    if (replica
+        .primary
+        .node()
+        .comeback
+        .before()
+        .filter(lost -> parts(lost, own, other))
+        .isPresent()) {
+      return false;
+    }
     return ReplicaSelection.wasNeverSynced(replica)
         ? other.offset > 0 && !FormerPrimary.covers(replica, other)
         : other.offset > replica.offset
             && !(other.keepsMore && ReplicaSelection.wasNeverSynced(other))
             && !FormerPrimary.isLeftBehindBy(other, replica);
+  }
+
+  /** Whether one went on with the stream that the primary has lost, and another stayed behind. */
+  private static boolean parts(History lost, History own, DataNode other) {
+    History theirs = other.history.orElseThrow();
+    return own.heldOf(lost.id()) >= Math.max(1, lost.forkedAt() - 1)
+        && theirs.heldOf(lost.id()) == 0
+        && theirs.heldOf(lost.previousId()) > 0;
   }
 
   /** Whether the primary came back with this stream. An earlier report tells of the one it lost. */

@@ -37,8 +37,7 @@ public final class Situation {
             ctx.tuning.of(Period.INFO_PERIOD),
             lineage(ctx, primary),
             node.keys.orElse(0) > 0,
-            node.link.isRefused()
-                || (primary.settings.isLossless() && node.comeback.lost(primary).isPresent()),
+            node.link.isRefused(),
             Long.MAX_VALUE,
             continued(ctx, primary),
             offsetFirst);

@@ -68,11 +68,14 @@ public final class Comeback {
   public Optional<History> lost(WatchedPrimary primary) {
     DataNode node = primary.node();
     boolean mayTell = history.isPresent() && !node.isLoading && node.history.isPresent();
-    return mayTell
-            && primary.replicas().stream()
-                .anyMatch(r -> hasMore(node, r) || hasMoreFromBefore(node, r))
+    return mayTell && primary.replicas().stream().anyMatch(r -> hasMore(node, r))
         ? history
         : Optional.empty();
+  }
+
+  /** The stream that the primary wrote before its restart; empty when that is long ago. */
+  public Optional<History> before() {
+    return history;
   }
 
   /** What it said last before it came back with less; empty unless it did. */
@@ -103,24 +106,6 @@ public final class Comeback {
             && !now.previousId().equals(stream)
             && node.keys.orElse(had) < had / LEAST_SHARE;
     return keepsIt && had > 0 && (isShorter || isEmpty);
-  }
-
-  /**
-   * Whether the primary came back with a file from before its promotion, and another node has more
-   * of that time, as the former primary does. Once a replica has followed, newer writes count too.
-   */
-  private boolean hasMoreFromBefore(DataNode node, DataNode other) {
-    History before = history.orElseThrow();
-    History now = node.history.orElseThrow();
-    long held = other.history.map(h -> h.heldOf(before.previousId())).orElse(0L);
-    return node.primary.settings.isLossless()
-        && now.forkedAt() > 0
-        && now.forkedAt() <= Math.min(held, before.forkedAt() - 1)
-        && !other.isDown()
-        && other.priority > 0
-        && node.attached.isEmpty()
-        && node.primary.replicas().stream()
-            .noneMatch(r -> r.history.filter(h -> h.id().equals(now.id())).isPresent());
   }
 
   void pass(Archive archive) {
