@@ -270,6 +270,11 @@ public final class Persistence implements CommandFamily {
     return settings.folder();
   }
 
+  /** Whether writes go to an append-only file; a dump alone may be of any age. */
+  public boolean isAppendOnly() {
+    return settings.appendOnly.value();
+  }
+
   /** Writes what waits; false if an append-only file is kept and lacks some of the data even so. */
   public boolean catchUp() {
     Parts all = parts();

@@ -6,6 +6,8 @@ import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.stream.History;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What replicas say that they have, before they ask for our data. If we were started again and one
@@ -18,9 +20,12 @@ final class Claims {
   /** A history up to an offset. */
   private record Claim(String id, long offset) {}
 
+  private static final Logger log = LoggerFactory.getLogger(Claims.class);
+
   private final Engine engine;
   private final History history;
   private final SyncedWrites synced;
+  private boolean hasWarned;
 
   Claims(Engine engine, History history, SyncedWrites synced) {
     this.engine = engine;
@@ -36,7 +41,7 @@ final class Claims {
         && !history.has(claim.id, claim.offset)
         && claim.offset >= history.secondOffset()
         && !synced.isEstablished()) {
-      throw outdated();
+      throw outdated(claim);
     }
   }
 
@@ -49,14 +54,21 @@ final class Claims {
     if (claim == null || !synced.isUnproven()) {
       return;
     }
-    boolean hasMore =
-        history.secondOffset() < 0
-            ? synced.beganEmpty() && !claim.id.equalsIgnoreCase(history.id())
-            : claim.id.equalsIgnoreCase(history.previousId())
-                && claim.offset >= history.secondOffset();
-    if (hasMore) {
-      throw outdated();
+    if (!claim.id.equalsIgnoreCase(history.id()) && hasMore(claim)) {
+      throw outdated(claim);
     }
+  }
+
+  /**
+   * A dump may be from several histories ago, and then only the offset tells. Against an
+   * append-only file it does not: a former master counts writes that were never confirmed.
+   */
+  private boolean hasMore(Claim claim) {
+    if (history.secondOffset() < 0) {
+      return synced.beganEmpty();
+    }
+    return claim.offset >= history.secondOffset()
+        && (synced.beganWithDump() || claim.id.equalsIgnoreCase(history.previousId()));
   }
 
   /** Null if it is not for us to say, or not yet. */
@@ -72,7 +84,15 @@ final class Claims {
     }
   }
 
-  private CommandError outdated() {
+  private CommandError outdated(Claim claim) {
+    if (!hasWarned) {
+      hasWarned = true;
+      log.warn(
+          "A replica has data up to offset {} that this master came back without, so no write is"
+              + " confirmed. It has master_lost_writes:1 in INFO. Unless supervisors promote it: say"
+              + " REPLICAOF NO ONE there to go on with its data, or REPLICAOF once more to drop them",
+          claim.offset);
+    }
     synced.isOutdated();
     return CommandError.of(
         LostWrites.CODE + " This master came back without writes that the replica has");

@@ -103,7 +103,8 @@ public final class Replication implements CommandFamily {
     ShutdownWait shutdown = new ShutdownWait(engine, settings, all.history(), all.own(), replicas);
     HandOverWait handOver =
         new HandOverWait(engine, settings, new Supervisors(engine), replicas, shutdown);
-    Continuity continuity = new Continuity(all, settings, synced::started);
+    Runnable started = () -> synced.started(!persistence.isAppendOnly());
+    Continuity continuity = new Continuity(all, settings, started);
     Upkeep upkeep = new Upkeep(all, settings);
     settings.syncReplicas.onChange(synced::switched);
     Guard.Switch least =
@@ -119,7 +120,7 @@ public final class Replication implements CommandFamily {
         .endDelay(handOver)
         .beforeStart(() -> continuity.register(persistence))
         .beforeStart(synced::switched)
-        .beforeStart(synced::started)
+        .beforeStart(started)
         .cron(upkeep::cron)
         .cron(synced::check)
         .onRole(isReplica -> synced.changedRole())

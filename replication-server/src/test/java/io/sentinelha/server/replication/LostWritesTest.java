@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Where writes wait for replicas, a master that came back without some of them is not followed, and
@@ -156,12 +157,17 @@ final class LostWritesTest {
     assertThat(replica.follow(master).linked().digest()).isEqualTo(master.digest());
   }
 
-  @Test
-  void aReplicaThatWasRestartedTooKeepsWhatTheMastersFileLacks() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aReplicaThatWasRestartedTooKeepsWhatTheMastersDumpLacks(int historiesSince)
+      throws Exception {
     master.line("SAVE");
     Path old = Files.createDirectory(folder.resolve("old"));
     Files.copy(folder.resolve("one/dump.rdb"), old.resolve("dump.rdb"));
-    assertThat(master.line("SET late v")).isEqualTo("+OK\r\n");
+    for (int i = 0; i < historiesSince; i++) {
+      restart("one");
+    }
+    Node.until(() -> master.line("SET late v").equals("+OK\r\n"));
     replica.close();
     int port = master.port();
     master.close();
@@ -242,5 +248,23 @@ final class LostWritesTest {
 
     assertThat(Duration.ofNanos(System.nanoTime() - stillLoadingAt.get()))
         .isGreaterThan(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void dataThatWereNeverReplicatedAreNoReasonToRefuse() throws Exception {
+    Path left = folder.resolve("left");
+    try (Node alone = Node.ours(left)) {
+      alone.line("SET left over");
+      alone.line("SAVE");
+    }
+    replica.close();
+    restart("empty");
+    Node.until(() -> master.info("loading").equals("0"));
+    assertThat(master.line("DEBUG POPULATE 3")).isEqualTo("+OK\r\n");
+
+    replica =
+        Node.ours(left, "--sync-replicas", "1", "--replicaof", "127.0.0.1", "" + master.port());
+
+    assertThat(replica.linked().digest()).isEqualTo(master.digest());
   }
 }

@@ -179,7 +179,7 @@ public final class DataServer extends Host {
     }
     replication.begin();
     refusals.forget();
-    trust.restarted();
+    trust.restarted(with == Start.OLD);
     switch (with) {
       case DATA -> {}
       case OLD -> replaced(before, Observer.Discard.OLD_FILE);

@@ -20,6 +20,7 @@ final class Trust {
   private long firstConfirmedAt = Long.MAX_VALUE;
   private boolean wasPromoted;
   private boolean beganAsPrimary;
+  private boolean beganWithDump;
 
   Trust(DataServer me) {
     this.me = me;
@@ -29,7 +30,8 @@ final class Trust {
     return me.world.scheduler.now();
   }
 
-  void restarted() {
+  void restarted(boolean fromDump) {
+    beganWithDump = fromDump;
     changedRole();
     wasPromoted = false;
     beganAsPrimary = me.isPrimary();
@@ -79,12 +81,12 @@ final class Trust {
   /** The same for a replica that knows only what its data are. */
   boolean admitsToLessThan(Dataset held) {
     History own = me.data().history();
+    long further = beganWithDump ? held.offset() : held.history().heldOf(own.previousId());
     boolean lacks =
         beganAsPrimary
             && firstConfirmedAt == Long.MAX_VALUE
-            && (own.forkedAt() <= 1
-                ? !held.isEmpty() && !held.stream().equals(own.id())
-                : held.history().heldOf(own.previousId()) >= own.forkedAt());
+            && !held.stream().equals(own.id())
+            && (own.forkedAt() <= 1 ? !held.isEmpty() : further >= own.forkedAt());
     if (lacks) {
       from = now() + OUTDATED_MILLIS;
     }

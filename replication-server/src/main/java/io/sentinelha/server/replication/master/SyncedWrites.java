@@ -60,6 +60,7 @@ public final class SyncedWrites implements ReplyGate {
   private boolean isAsStarted;
 
   private boolean beganEmpty;
+  private boolean beganWithDump;
 
   /** When this master first told a client that replicas have its write. */
   private long firstConfirmedMillis = Long.MAX_VALUE;
@@ -97,7 +98,8 @@ public final class SyncedWrites implements ReplyGate {
   }
 
   /** The server starts; told once more when it has read its files, which may take long. */
-  public void started() {
+  public void started(boolean fromDump) {
+    beganWithDump = fromDump;
     engine.updateTime();
     isAsStarted = isOn() && !engine.isReplica();
     beganEmpty = engine.databases().stream().allMatch(db -> db.keys().size() == 0);
@@ -145,6 +147,10 @@ public final class SyncedWrites implements ReplyGate {
   /** Whether no client has heard of a write since this master was started. */
   public boolean isUnproven() {
     return isAsStarted && firstConfirmedMillis == Long.MAX_VALUE;
+  }
+
+  public boolean beganWithDump() {
+    return beganWithDump;
   }
 
   public boolean beganEmpty() {

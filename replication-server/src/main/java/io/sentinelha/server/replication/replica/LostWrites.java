@@ -119,8 +119,8 @@ public final class LostWrites {
       handshake.say(false, "REPLCONF", OPTION, all);
     } else if (inherited != null) {
       handshake.say(false, "REPLCONF", INHERITED, inherited);
-    } else if (isOn && !mayGo && EmptyMasters.keysOf(engine) > 0) {
-      handshake.say(false, "REPLCONF", HOLDS, standing.mayGoOn() ? all : "?:0");
+    } else if (isOn && !mayGo && history.offset() > 0 && EmptyMasters.keysOf(engine) > 0) {
+      handshake.say(false, "REPLCONF", HOLDS, all);
       if (standing.mayGoOn() && history.secondOffset() > 0) {
         String before = history.previousId() + ":" + (history.secondOffset() - 1);
         handshake.say(false, "REPLCONF", HOLDS, before);
