@@ -274,9 +274,7 @@ public final class LettuceLinks implements Links {
 
   @Override
   public void lookUp(Effect.LookUp order) {
-    lookups
-        .find(order.name())
-        .thenAccept(address -> sink.accept(new Event.LookedUp(order.name(), address)));
+    lookups.tell(order.name());
   }
 
   /** Finds out where a host name leads, if anywhere; answers on any thread. */

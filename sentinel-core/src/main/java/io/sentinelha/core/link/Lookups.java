@@ -57,6 +57,7 @@ final class Lookups implements AutoCloseable {
     private long answeredAt;
     private boolean isAsked;
     private boolean hasFailed;
+    private boolean isGone;
   }
 
   /**
@@ -125,6 +126,19 @@ final class Lookups implements AutoCloseable {
         : answer.copy().completeOnTimeout(remembered, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  /** Looks a name up for the sake of the news, which come even if the last answer is fresh. */
+  void tell(String host) {
+    find(host).thenAccept(address -> report(host, address));
+  }
+
+  private void report(String host, Optional<String> address) {
+    boolean isGone;
+    synchronized (names) {
+      isGone = Optional.ofNullable(names.get(host)).filter(name -> name.isGone).isPresent();
+    }
+    news.accept(host, isGone ? Optional.empty() : address);
+  }
+
   private void ask(String host, Name name) {
     try {
       threads.execute(() -> answer(host, name));
@@ -162,7 +176,11 @@ final class Lookups implements AutoCloseable {
           .addKeyValue("instead", address.orElse("nothing"))
           .log("a host name cannot be looked up");
     }
-    news.accept(host, found.isEmpty() && isGone(host) ? Optional.empty() : address);
+    boolean isGone = found.isEmpty() && isGone(host);
+    synchronized (names) {
+      name.isGone = isGone;
+    }
+    report(host, address);
     waiting.complete(address);
   }
 

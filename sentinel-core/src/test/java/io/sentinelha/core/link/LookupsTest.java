@@ -115,8 +115,13 @@ final class LookupsTest {
     try (Lookups lookups = new Lookups(dns, known, (n, a) -> news.add(a))) {
       assertThat(find(lookups, "gone.here")).contains("10.0.0.2");
       assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEmpty();
+      lookups.tell("gone.here");
+      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("asked again").isEmpty();
+    }
+    BlockingQueue<Optional<String>> others = new LinkedBlockingQueue<>();
+    try (Lookups lookups = new Lookups(dns, known, (n, a) -> others.add(a))) {
       find(lookups, "gone.there");
-      assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("10.0.0.3");
+      assertThat(others.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("10.0.0.3");
     }
   }
 }
