@@ -72,6 +72,7 @@ public final class Affirmation {
         if (isOutdated) {
           takeBack(ctx, primary, replica);
         } else if (agenda.due(ctx.now, since + PATIENCE_MILLIS + othersFirst(ctx, primary))
+            && isWellForAWhile(ctx, primary.node(), agenda)
             && primary.failover() == Failover.IDLE
             && ctx.mayLead()) {
           replica.cutOff.seenTo(ctx.now);
@@ -79,6 +80,14 @@ public final class Affirmation {
         }
       }
     }
+  }
+
+  /**
+   * A primary that came back with less may look well from the moment at which the replica that had
+   * more takes its place. The leader who did that is about to tell.
+   */
+  private static boolean isWellForAWhile(Context ctx, DataNode node, Agenda agenda) {
+    return node.upSince == Times.NEVER || agenda.due(ctx.now, node.upSince + TURN_MILLIS);
   }
 
   /** All see it, and one is enough. */

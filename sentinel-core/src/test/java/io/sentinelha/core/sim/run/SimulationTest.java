@@ -98,6 +98,14 @@ final class SimulationTest {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
 
+  /**
+   * The replica that has more is promoted before it could refuse; the empty one then looks well.
+   */
+  @Test
+  void aPrimaryThatIsBeingReplacedIsNotAffirmed() {
+    assertThat(SeedRun.of(6_064_672).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
