@@ -95,6 +95,7 @@ dir /data
 protected-mode no
 min-replicas-to-write {{ $least }}
 min-replicas-max-lag 3
+repl-diskless-sync-delay 0
 {{ .Values.commonConfiguration }}
 {{- end }}
 

@@ -13,7 +13,8 @@ rules:
     resources: [pods]
     verbs: [patch]
     resourceNames:
-      {{- range until (int .Values.replica.replicaCount) }}
+      {{- /* Some more: the label must be taken off a master whose pod is being scaled away. */}}
+      {{- range until (int (add .Values.replica.replicaCount 4)) }}
       - {{ $name }}-redis-{{ . }}
       {{- end }}
 ---
