@@ -23,6 +23,7 @@ final class FormerPrimary {
     WatchedPrimary primary = node.primary;
     DataNode leading = primary.node();
     if (node.reportedRole != Role.PRIMARY
+        || node.hasBeenItsReplica
         || node.isLoading
         || node.isAliasOf(leading)
         || Lossless.isSuccessor(node)) {

@@ -121,6 +121,9 @@ public final class DataNode {
   /** Whether it was seen up to date with this primary, be it before a restart. */
   public boolean hasFollowed;
 
+  /** Whether it has said that it follows the primary since that one has its place. */
+  public boolean hasBeenItsReplica;
+
   // What is being done to it.
   public Reconfiguration reconfiguration = Reconfiguration.NONE;
   public long reconfiguringSince = Times.NEVER;
@@ -297,6 +300,7 @@ public final class DataNode {
     isInCluster = info.isInCluster();
     keys = info.keys().isPresent() ? info.keys() : keys;
     history = info.history().or(() -> history);
+    hasBeenItsReplica |= info.primary().isPresent() && followsPrimary();
     hasFollowed |= followsPrimary() && info.linkUp().orElse(false);
   }
 
@@ -362,6 +366,7 @@ public final class DataNode {
     comeback.over();
     beingPromoted = false;
     refusedPromotion = false;
+    hasBeenItsReplica = false;
     goodReplicas = -1;
     wantInfo();
     hello.want();
@@ -421,6 +426,7 @@ public final class DataNode {
       isInCluster = archive.flag(isInCluster);
       keys = archive.value(OptionalLong.class, keys);
       hasFollowed = archive.flag(hasFollowed);
+      hasBeenItsReplica = archive.flag(hasBeenItsReplica);
       hasLed = archive.flag(hasLed);
       lastLoadingAt = archive.number(lastLoadingAt);
       mending.pass(archive);

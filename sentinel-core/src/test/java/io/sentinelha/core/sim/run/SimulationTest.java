@@ -106,6 +106,12 @@ final class SimulationTest {
     assertThat(SeedRun.of(6_064_672).rule()).isEmpty();
   }
 
+  /** It was promoted by a leader that nobody has heard yet, and both have been restarted since. */
+  @Test
+  void aSuccessorIsNotTakenForAFormerPrimary() {
+    assertThat(SeedRun.of(6_143_352).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
