@@ -267,4 +267,15 @@ final class LostWritesTest {
 
     assertThat(replica.linked().digest()).isEqualTo(master.digest());
   }
+
+  @Test
+  void aSupervisorsLateOrderToFollowTheSameMasterLiftsNoFence() throws Exception {
+    replica.line("REPLICATION FENCE 3");
+
+    replica.line("MULTI");
+    replica.line("SLAVEOF 127.0.0.1 " + master.port());
+    replica.line("EXEC");
+
+    assertThat(replica.info("replication_fenced_epoch")).isEqualTo("3");
+  }
 }

@@ -361,7 +361,9 @@ public final class DataServer extends Host {
       guard = change.guard();
     }
     strays = false;
-    follow(change.primary());
+    if (change.plain() || isPrimary() || !change.primary().equals(follows)) {
+      follow(change.primary()); // In a transaction, the same primary again lifts no fence.
+    }
     from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), Optional.empty()));
     for (Connection other : new ArrayList<>(callers)) {
       if (other != from) {

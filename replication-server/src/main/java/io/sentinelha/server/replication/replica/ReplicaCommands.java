@@ -96,10 +96,11 @@ final class ReplicaCommands {
     }
     Master master = address(args, 1);
     boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
-    // Supervisors, ours and Redis Sentinel, give their orders in transactions, and repeat them.
+    // Supervisors, ours and Redis Sentinel, give their orders in transactions. Such an order
+    // may be a repetition, or older than the fence.
     boolean byHand = !call.engine().isInTransaction();
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
-    if (sameAsNow && !upstream.fencing().isUp() && !(refuses && byHand)) {
+    if (sameAsNow && !(byHand && (refuses || upstream.fencing().isUp()))) {
       log.info(
           "REPLICAOF would result into synchronization with the master we are already"
               + " connected with. No operation performed.");

@@ -112,6 +112,12 @@ final class SimulationTest {
     assertThat(SeedRun.of(6_143_352).rule()).isEmpty();
   }
 
+  /** The order to follow the successor was on its way while the next leader demoted it. */
+  @Test
+  void aFormerPrimaryThatWasCutOffConfirmsNoWrite() {
+    assertThat(SeedRun.of(7_240_927).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
