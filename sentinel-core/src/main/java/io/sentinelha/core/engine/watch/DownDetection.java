@@ -147,16 +147,15 @@ public final class DownDetection {
    * it.
    */
   private static boolean cameBackEmpty(WatchedPrimary primary) {
+    if (primary.replicas().stream().anyMatch(replica -> keepsMoreThan(primary, replica))) {
+      return true;
+    }
     boolean refused = false;
     for (DataNode replica : primary.replicas()) {
       boolean reachable = !replica.isDown() && replica.link.view().connected();
       boolean follows =
           replica.reportedRole == Role.REPLICA
               && replica.follows.equals(Optional.of(primary.node().address));
-      boolean refusedThisOne = replica.follows.equals(Optional.of(primary.node().address));
-      if (!replica.isDown() && refusedThisOne && replica.keepsMore) {
-        return true;
-      }
       if (reachable && follows) {
         if (!replica.refusesEmpty) {
           return false;
@@ -166,6 +165,12 @@ public final class DownDetection {
     }
     // A replica that was away may still tell of a refusal of long ago.
     return refused && !(primary.node().isLongUp && primary.node().keys.orElse(0) > 0);
+  }
+
+  private static boolean keepsMoreThan(WatchedPrimary primary, DataNode replica) {
+    return replica.keepsMore
+        && !replica.isDown()
+        && replica.follows.equals(Optional.of(primary.node().address));
   }
 
   private static boolean restartTakesTooLong(

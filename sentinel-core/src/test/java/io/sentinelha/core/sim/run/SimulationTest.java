@@ -118,6 +118,11 @@ final class SimulationTest {
     assertThat(SeedRun.of(7_240_927).rule()).isEmpty();
   }
 
+  @Test
+  void aRefusalCountsAlthoughAnotherReplicaHasCopiedThePrimary() {
+    assertThat(SeedRun.of(7_078_097).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
