@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A fenced replica follows nobody until it is told whom. */
 final class FenceTest {
@@ -68,6 +70,46 @@ final class FenceTest {
     assertThat(replica.info("replication_fenced_epoch")).isEmpty();
     assertThat(master.accept().greet()).isEqualTo("PSYNC " + ID + " 1001");
     assertThat(replica.line("REPLICATION UNFENCE 1")).isEqualTo("+OK\r\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOrderFromBeforeTheFenceIsRefused(boolean inTransaction) throws Exception {
+    try (FakeMaster other = new FakeMaster()) {
+      String order = "REPLICAOF 127.0.0.1 " + other.port();
+      replica.line("REPLICATION FENCE 4");
+
+      assertThat(say(3, order, inTransaction)).contains("-STALEEPOCH Epoch 3 is over");
+      assertThat(replica.info("replication_fenced_epoch")).isEqualTo("4");
+      assertThat(replica.info("master_port")).isEqualTo("" + master.port());
+
+      assertThat(say(4, order, inTransaction)).contains("+OK");
+      assertThat(replica.info("replication_fenced_epoch")).isEmpty();
+      assertThat(other.accept().command()).isEqualTo("PING");
+    }
+  }
+
+  private String say(long epoch, String order, boolean inTransaction) throws Exception {
+    assertThat(replica.line("REPLICATION EPOCH " + epoch)).isEqualTo("+OK\r\n");
+    if (!inTransaction) {
+      return replica.line(order);
+    }
+    replica.line("MULTI");
+    replica.line(order);
+    return replica.line("EXEC");
+  }
+
+  @Test
+  void anEpochHoldsForOneOrder() throws Exception {
+    String order = "REPLICAOF 127.0.0.1 " + master.port();
+    replica.line("REPLICATION FENCE 4");
+
+    assertThat(say(4, order, false)).startsWith("+OK Already connected");
+    assertThat(replica.info("replication_fenced_epoch")).isEqualTo("4");
+    assertThat(say(0, order, false)).startsWith("-STALEEPOCH");
+
+    assertThat(replica.line(order)).isEqualTo("+OK\r\n");
+    assertThat(replica.info("replication_fenced_epoch")).isEmpty();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.sentinelha.core.engine;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a supervisor says on a command channel. Each request that is sent is answered by exactly one
@@ -70,8 +71,16 @@ public sealed interface Request
    *     first write on; {@link Guard#OFF} sends nothing
    * @param plain the role change alone first and the rest outside of a transaction, for servers on
    *     which one of the other commands is renamed or forbidden and spoils the transaction
+   * @param epoch of the configuration that names that primary, where replicas are fenced: one that
+   *     was fenced in a later epoch refuses
    */
-  record ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain) implements Request {}
+  record ChangeRole(
+      Optional<Endpoint> primary, Guard guard, boolean plain, @Since(2) OptionalLong epoch)
+      implements Request {
+    public ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain) {
+      this(primary, guard, plain, OptionalLong.empty());
+    }
+  }
 
   /** Stop a script that keeps the node from answering. Never kills one that has written. */
   record KillScript() implements Request {}

@@ -187,6 +187,7 @@ final class RequestWriter {
     String port = change.primary().map(p -> Integer.toString(p.port())).orElse("ONE");
     Consumer<Optional<String>> done =
         error -> sink.accept(new Event.RoleChangeAnswered(order.link(), order.attempt(), error));
+    tellEpoch(to, change);
     if (change.plain()) {
       unsure = Optional.empty();
       to.text(
@@ -215,6 +216,11 @@ final class RequestWriter {
           done.accept(error);
         },
         "EXEC");
+  }
+
+  /** Outside of the transaction, which it would spoil on a server that knows no fences. */
+  private static void tellEpoch(Commands to, Request.ChangeRole change) {
+    change.epoch().ifPresent(epoch -> to.forget("REPLICATION", "EPOCH", Long.toString(epoch)));
   }
 
   /** What belongs to a change of role: it is saved, and clients look for the primary anew. */
@@ -272,6 +278,7 @@ final class RequestWriter {
    */
   private static void repeatDemotion(Commands to, Effect.Send sent) {
     if (sent.request() instanceof Request.ChangeRole change && change.primary().isPresent()) {
+      tellEpoch(to, change);
       to.text(
           answer -> answer.value().filter("OK"::equals).ifPresent(ok -> settle(to)),
           "SLAVEOF",

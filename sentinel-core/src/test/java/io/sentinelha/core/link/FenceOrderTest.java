@@ -3,11 +3,14 @@ package io.sentinelha.core.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.ChannelKind;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Request;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,26 @@ final class FenceOrderTest {
         ask(new Request.FenceReplica(7, false), Event.FenceAnswered.class, request -> "+OK");
     assertThat(free.outcome()).isEqualTo(FenceOutcome.FOLLOWS);
     assertThat(heard).contains("REPLICATION FENCE 7", "REPLICATION UNFENCE 7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anOrderToFollowSaysItsEpochFirstAndHoldsWhereThatIsUnknown(boolean plain) throws Exception {
+    Optional<Endpoint> primary = Optional.of(new Endpoint("10.0.0.1", 6379));
+    Event.RoleChangeAnswered answer =
+        ask(
+            new Request.ChangeRole(primary, Guard.OFF, plain, OptionalLong.of(7)),
+            Event.RoleChangeAnswered.class,
+            request ->
+                switch (request.split(" ", 2)[0]) {
+                  case "REPLICATION" -> "-ERR unknown command 'REPLICATION'";
+                  case "EXEC" -> "*1\r\n+OK";
+                  default -> "+OK";
+                });
+
+    assertThat(answer.error()).isEmpty();
+    assertThat(heard).containsSubsequence("REPLICATION EPOCH 7", "SLAVEOF 10.0.0.1 6379");
+    assertThat(heard).doesNotContainSequence("MULTI", "REPLICATION EPOCH 7");
   }
 
   @ParameterizedTest

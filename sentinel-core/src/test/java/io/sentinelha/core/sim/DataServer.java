@@ -361,10 +361,12 @@ public final class DataServer extends Host {
       guard = change.guard();
     }
     strays = false;
-    if (change.plain() || isPrimary() || !change.primary().equals(follows)) {
-      follow(change.primary()); // In a transaction, the same primary again lifts no fence.
+    Optional<String> refusal = fence.refusal(change);
+    boolean isByHand = change.plain() && change.epoch().isEmpty();
+    if (refusal.isEmpty() && (isByHand || isPrimary() || !change.primary().equals(follows))) {
+      follow(change.primary()); // From a supervisor, the same primary again lifts no fence.
     }
-    from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), Optional.empty()));
+    from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
     for (Connection other : new ArrayList<>(callers)) {
       if (other != from) {
         other.reset();

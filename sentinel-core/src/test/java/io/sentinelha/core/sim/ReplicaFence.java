@@ -35,6 +35,12 @@ final class ReplicaFence {
     isUp = false;
   }
 
+  /** Why an order to follow somebody is not obeyed. */
+  Optional<String> refusal(Request.ChangeRole order) {
+    boolean isOver = isUp && order.epoch().orElse(epoch) < epoch;
+    return isOver ? Optional.of("STALEEPOCH") : Optional.empty();
+  }
+
   FenceOutcome obey(Request.FenceReplica order) {
     if (me.isPrimary() || me.isLoading()) {
       return FenceOutcome.REFUSED;

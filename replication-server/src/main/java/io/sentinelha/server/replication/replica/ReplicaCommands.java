@@ -28,6 +28,9 @@ final class ReplicaCommands {
       CommandError.of(
           "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
 
+  /** In which a client gives its next REPLICAOF. */
+  private record OrderEpoch(long value) {}
+
   private final OwnParts parts;
   private final Upstream upstream;
 
@@ -47,6 +50,7 @@ final class ReplicaCommands {
     registry
         .table(ReplicaCommands.class, "replica.txt")
         .on("replication|demote", this::demote)
+        .on("replication|epoch", ReplicaCommands::epoch)
         .on("replication|fence", this::fence)
         .on("replication|fetch", this::fetch)
         .on("replication|unfence", this::unfence)
@@ -79,6 +83,8 @@ final class ReplicaCommands {
   /** REPLICAOF host port, REPLICAOF NO ONE. */
   void replicaOf(Call call) {
     Args args = call.args();
+    OrderEpoch given = call.client().attachment(OrderEpoch.class);
+    call.client().detach(OrderEpoch.class);
     if (upstream.failover().isActive()) {
       throw CommandError.of("ERR REPLICAOF not allowed while failing over.");
     }
@@ -95,10 +101,13 @@ final class ReplicaCommands {
       return;
     }
     Master master = address(args, 1);
+    if (given != null && upstream.fencing().isUp() && given.value() < upstream.fencing().epoch()) {
+      throw stale(given.value());
+    }
     boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
     // Supervisors, ours and Redis Sentinel, give their orders in transactions. Such an order
     // may be a repetition, or older than the fence.
-    boolean byHand = !call.engine().isInTransaction();
+    boolean byHand = given == null && !call.engine().isInTransaction();
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
     if (sameAsNow && !(byHand && (refuses || upstream.fencing().isUp()))) {
       log.info(
@@ -146,6 +155,16 @@ final class ReplicaCommands {
     long last = upstream.fencing().epoch();
     return CommandError.of(
         "STALEEPOCH Epoch " + epoch + " is over: this replica was fenced in " + last);
+  }
+
+  /** REPLICATION EPOCH epoch: the next REPLICAOF is a supervisor's, and lifts no later fence. */
+  private static void epoch(Call call) {
+    long epoch = call.args().number(2);
+    if (epoch < 0) {
+      throw CommandError.of("ERR an epoch is not negative");
+    }
+    call.client().attach(OrderEpoch.class, new OrderEpoch(epoch));
+    call.reply().ok();
   }
 
   /** REPLICATION UNFENCE epoch: goes on as before, unless somebody else has fenced it since. */
@@ -227,6 +246,8 @@ final class ReplicaCommands {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
       "DEMOTE <epoch> <host> <port>",
       "    Like FENCE, but a master becomes a replica of that server first.",
+      "EPOCH <epoch>",
+      "    The next REPLICAOF of this connection is refused while a fence of a later epoch is up.",
       "FENCE <epoch>",
       "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
       "FETCH <epoch> <host> <port> <offset>",

@@ -65,9 +65,7 @@ public final class Affirmation {
     }
     for (DataNode replica : primary.replicas()) {
       long since = replica.cutOff.reportedSince();
-      if (replica.cutOff.reported() != 0
-          && !replica.isDown()
-          && replica.follows.equals(Optional.of(primary.node().address))) {
+      if (replica.cutOff.reported() != 0 && !replica.isDown()) {
         boolean isOutdated = replica.cutOff.reported() <= primary.configEpoch.value();
         if (isOutdated) {
           takeBack(ctx, primary, replica);
@@ -76,6 +74,7 @@ public final class Affirmation {
             && primary.failover() == Failover.IDLE
             && ctx.mayLead()) {
           replica.cutOff.seenTo(ctx.now);
+          Lossless.learnOf(ctx, primary, replica.cutOff.reported());
           stand(ctx, primary);
         }
       }
@@ -98,8 +97,11 @@ public final class Affirmation {
             .count();
   }
 
+  /** One that followed somebody else is pointed at the primary like any other. */
   private static void takeBack(Context ctx, WatchedPrimary primary, DataNode replica) {
-    if (isConfirmed(ctx, primary) && replica.link.canSend(1)) {
+    if (replica.follows.equals(Optional.of(primary.node().address))
+        && isConfirmed(ctx, primary)
+        && replica.link.canSend(1)) {
       long epoch = primary.configEpoch.value();
       replica.link.send(
           ctx, new Request.FenceReplica(epoch, false), primary.settings.renamedCommands());

@@ -305,15 +305,16 @@ public final class Lossless {
         replica.cutOff.answered(answer.epoch());
         replica.wantInfo();
       }
-      case STALE -> {
-        if (ctx.currentEpoch.believes(answer.epoch())
-            && answer.epoch() > ctx.currentEpoch.value()) {
-          Epoch theirs = new Epoch(answer.epoch());
-          ctx.durability.whenSafe(ctx.durability.change(), List.of(replica.primary.adopt(theirs)));
-        }
-      }
+      case STALE -> learnOf(ctx, replica.primary, answer.epoch());
       case FOLLOWS, REFUSED -> {}
     }
     replica.primary.touch();
+  }
+
+  /** A replica was fenced in this epoch, so only a later one has a say there. */
+  static void learnOf(Context ctx, WatchedPrimary primary, long epoch) {
+    if (ctx.currentEpoch.believes(epoch) && epoch > ctx.currentEpoch.value()) {
+      ctx.durability.whenSafe(ctx.durability.change(), List.of(primary.adopt(new Epoch(epoch))));
+    }
   }
 }

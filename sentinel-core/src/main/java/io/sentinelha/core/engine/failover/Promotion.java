@@ -24,6 +24,7 @@ import java.util.Optional;
 public final class Promotion {
 
   private static final String LOADING = "LOADING";
+  private static final String STALE = "STALEEPOCH";
 
   private Promotion() {}
 
@@ -223,10 +224,10 @@ public final class Promotion {
 
   /**
    * The node refused the order: once more, without the transaction that one command may spoil. One
-   * that is reading its data would refuse that, too.
+   * that is reading its data, or was fenced since, would refuse that, too.
    */
   public static void refused(Context ctx, WatchedPrimary primary, DataNode node, String error) {
-    boolean again = !error.startsWith(LOADING);
+    boolean again = !error.startsWith(LOADING) && !error.startsWith(STALE);
     if (primary.failover() instanceof AwaitingPromotion a && a.chosen() == node && !a.plain()) {
       primary.observer.promotionRefused(node, error);
       if (!again) {

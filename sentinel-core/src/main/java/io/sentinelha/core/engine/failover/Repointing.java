@@ -18,6 +18,7 @@ import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a leader does after the promotion: point the other nodes at the new primary. */
 public final class Repointing {
@@ -198,9 +199,13 @@ public final class Repointing {
     if (node != primary.node() && primary.hasLostToAnother(node)) {
       return;
     }
+    OptionalLong epoch =
+        primary.settings.isLossless()
+            ? OptionalLong.of(primary.configEpoch.value())
+            : OptionalLong.empty();
     node.link.send(
         ctx,
-        new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain),
+        new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch),
         primary.settings.renamedCommands());
     if (node.reportedRole == Role.PRIMARY && !ctx.release.isFirst()) {
       node.askInfoNow(ctx, primary.settings); // Its last offset is gone once it has copied.
