@@ -1,6 +1,7 @@
 package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.server.persist.load.SideLoad;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.wire.IncomingDump;

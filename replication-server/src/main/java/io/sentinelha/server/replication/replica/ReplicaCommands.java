@@ -11,6 +11,7 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Executor;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.replication.master.Announcement;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.stream.History;
 import java.io.IOException;

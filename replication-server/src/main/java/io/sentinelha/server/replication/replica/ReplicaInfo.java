@@ -2,6 +2,7 @@ package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.wire.IncomingDump;
 import java.util.Locale;

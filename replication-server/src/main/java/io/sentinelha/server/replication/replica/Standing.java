@@ -2,6 +2,7 @@ package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.persist.file.StreamPosition;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.stream.History;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,6 +6,7 @@ import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.persist.file.StreamPosition;
 import io.sentinelha.server.persist.load.SideLoad;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.wire.Dialer;
 import io.sentinelha.server.replication.wire.IncomingDump;

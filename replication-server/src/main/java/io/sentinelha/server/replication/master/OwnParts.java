@@ -1,8 +1,6 @@
-package io.sentinelha.server.replication.replica;
+package io.sentinelha.server.replication.master;
 
 import io.sentinelha.server.persist.Persistence;
-import io.sentinelha.server.replication.master.FullSyncs;
-import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.OwnStream;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
