@@ -133,6 +133,7 @@ final class Recoveries {
     if (something) {
       begin(bytes);
     } else {
+      listener.foundNothing();
       loaded.complete(null);
     }
     return something;

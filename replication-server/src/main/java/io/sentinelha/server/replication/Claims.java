@@ -3,8 +3,12 @@ package io.sentinelha.server.replication;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.master.SyncedWrites;
+import io.sentinelha.server.replication.rank.Rank;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.stream.History;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,53 +26,71 @@ final class Claims {
 
   private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
+  /** Beyond so many, more addresses tell nothing new. */
+  private static final int MOST_AWAITED = 16;
+
   private final Engine engine;
   private final History history;
+  private final Ranking ranking;
   private final SyncedWrites synced;
+  private Rank began = Rank.LOWEST;
   private boolean hasWarned;
 
-  Claims(Engine engine, History history, SyncedWrites synced) {
+  Claims(Engine engine, History history, Ranking ranking, SyncedWrites synced) {
     this.engine = engine;
     this.history = history;
+    this.ranking = ranking;
     this.synced = synced;
   }
 
+  /** The data have been loaded. */
+  void start(long fencedIn) {
+    began = ranking.asMaster(fencedIn);
+    if (!synced.isUnproven()) {
+      forget();
+    } else if (!ranking.awaited().isEmpty()) {
+      warn(ranking.awaited());
+    }
+  }
+
+  /** We have another role: whoever chose it has looked at what the replicas have. */
+  void forget() {
+    ranking.await(List.of());
+  }
+
+  /** A replica follows, so it has nothing more to keep. */
+  void follows(String replica) {
+    ranking.await(ranking.awaited().stream().filter(other -> !other.equals(replica)).toList());
+  }
+
   /** From one that helped to acknowledge writes up to there. */
-  void checkHistory(String text) {
+  void checkHistory(String replica, String text) {
     Claim claim = read(text);
     // Only one history before ours is known by name; offsets go on through all restarts.
     if (claim != null
         && !history.has(claim.id, claim.offset)
         && claim.offset >= history.secondOffset()
         && !synced.isEstablished()) {
-      throw outdated(claim);
+      throw outdated(replica);
     }
   }
 
   /**
-   * From one that does not know whether anybody relies on its data. It is believed only where that
-   * costs nothing: we have confirmed nothing, and began with a part of its data or with none.
+   * From one that may never have met us. It is believed only where that costs nothing: we have
+   * confirmed nothing since our start.
    */
-  void checkHolding(String text) {
-    Claim claim = read(text);
-    if (claim == null || !synced.isUnproven()) {
-      return;
+  void checkHolding(String replica, String text) {
+    int colon = text.lastIndexOf(':');
+    Rank rank = Rank.parse(text.substring(colon + 1));
+    Claim claim = colon < 0 ? null : read(text.substring(0, colon));
+    if (claim != null
+        && rank != null
+        && synced.isUnproven()
+        && rank.compareTo(began) > 0
+        && !claim.id.equalsIgnoreCase(history.id())
+        && !history.has(claim.id, claim.offset)) {
+      throw outdated(replica);
     }
-    if (!claim.id.equalsIgnoreCase(history.id()) && hasMore(claim)) {
-      throw outdated(claim);
-    }
-  }
-
-  /**
-   * A dump may be from several histories ago, and then only the offset tells. Against an
-   * append-only file it does not: a former master counts writes that were never confirmed.
-   */
-  private boolean hasMore(Claim claim) {
-    if (history.secondOffset() < 0) {
-      return synced.beganEmpty();
-    }
-    return claim.offset >= history.secondOffset()
-        && (synced.beganWithDump() || claim.id.equalsIgnoreCase(history.previousId()));
   }
 
   /** Null if it is not for us to say, or not yet. */
@@ -84,17 +106,25 @@ final class Claims {
     }
   }
 
-  private CommandError outdated(Claim claim) {
+  private CommandError outdated(String replica) {
+    List<String> awaited = ranking.awaited();
+    if (synced.isUnproven() && !awaited.contains(replica) && awaited.size() < MOST_AWAITED) {
+      ranking.await(Stream.concat(awaited.stream(), Stream.of(replica)).toList());
+    }
     if (!hasWarned) {
-      hasWarned = true;
-      log.warn(
-          "A replica has data up to offset {} that this master came back without, so no write is"
-              + " confirmed. It has master_lost_writes:1 in INFO. Unless supervisors promote it: say"
-              + " REPLICAOF NO ONE there to go on with its data, or REPLICAOF once more to drop them",
-          claim.offset);
+      warn(List.of(replica));
     }
     synced.isOutdated();
     return CommandError.of(
         LostWrites.CODE + " This master came back without writes that the replica has");
+  }
+
+  private void warn(List<String> replicas) {
+    hasWarned = true;
+    log.warn(
+        "Replica {} has writes that this master came back without, so no write is confirmed."
+            + " Unless supervisors promote it: say REPLICAOF NO ONE there to go on with its data, or"
+            + " REPLICAOF once more to drop them. If it is gone for good, say REPLICAOF NO ONE here",
+        String.join(", ", replicas));
   }
 }

@@ -7,6 +7,8 @@ import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.persist.file.StreamPosition;
 import io.sentinelha.server.persist.load.LoadListener;
 import io.sentinelha.server.replication.Replication.Parts;
+import io.sentinelha.server.replication.master.SyncedWrites;
+import io.sentinelha.server.replication.replica.EmptyMasters;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import org.jspecify.annotations.Nullable;
@@ -24,11 +26,13 @@ final class Continuity implements LoadListener {
 
   private final Parts parts;
   private final ReplicationSettings settings;
-  private final Runnable onLoaded;
+  private final SyncedWrites synced;
+  private final Claims claims;
   private final Encoder encoder = new Encoder();
 
-  Continuity(Parts parts, ReplicationSettings settings, Runnable onLoaded) {
-    this.onLoaded = onLoaded;
+  Continuity(Parts parts, ReplicationSettings settings, SyncedWrites synced, Claims claims) {
+    this.synced = synced;
+    this.claims = claims;
     this.parts = parts;
     this.settings = settings;
   }
@@ -64,8 +68,23 @@ final class Continuity implements LoadListener {
   }
 
   @Override
+  public void foundNothing() {
+    started(null);
+  }
+
+  @Override
   public void loaded(@Nullable StreamPosition position) {
-    onLoaded.run();
+    goOnFrom(position);
+    started(position);
+  }
+
+  private void started(@Nullable StreamPosition position) {
+    parts.ranking().start(position, EmptyMasters.keysOf(parts.engine()) == 0);
+    synced.started();
+    claims.start(parts.upstream().fencing().epoch());
+  }
+
+  private void goOnFrom(@Nullable StreamPosition position) {
     History history = parts.history();
     if (position == null) {
       if (settings.syncReplicas.value() == 0) {

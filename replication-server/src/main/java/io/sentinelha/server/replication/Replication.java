@@ -19,6 +19,8 @@ import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.master.ShutdownWait;
 import io.sentinelha.server.replication.master.Supervisors;
 import io.sentinelha.server.replication.master.SyncedWrites;
+import io.sentinelha.server.replication.master.Terms;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.replica.Failover;
 import io.sentinelha.server.replication.replica.Upstream;
 import io.sentinelha.server.replication.stream.History;
@@ -48,7 +50,8 @@ public final class Replication implements CommandFamily {
       Replicas replicas,
       FullSyncs fullSyncs,
       Failover failover,
-      Upstream upstream) {}
+      Upstream upstream,
+      Ranking ranking) {}
 
   public Replication(Persistence persistence) {
     this.persistence = persistence;
@@ -64,11 +67,13 @@ public final class Replication implements CommandFamily {
     Replicas replicas = new Replicas(engine, settings, history);
     FullSyncs fullSyncs =
         new FullSyncs(engine, settings, persistence, history, stream, own, replicas);
-    Upstream upstream =
-        new Upstream(
-            new OwnParts(settings, persistence, history, stream, own, replicas, fullSyncs), engine);
+    Ranking ranking = new Ranking(persistence, history, settings);
+    OwnParts ownParts =
+        new OwnParts(settings, persistence, history, stream, own, replicas, fullSyncs, ranking);
+    Upstream upstream = new Upstream(ownParts, engine);
     Failover failover = upstream.failover();
-    Parts all = new Parts(engine, history, stream, own, replicas, fullSyncs, failover, upstream);
+    Parts all =
+        new Parts(engine, history, stream, own, replicas, fullSyncs, failover, upstream, ranking);
     parts = all;
     settings.backlogSize.onChange(stream::trim);
     registry
@@ -81,10 +86,10 @@ public final class Replication implements CommandFamily {
         .info("Memory", line -> ReplicationInfo.memory(stream, settings, line))
         .propagation(own);
     Acknowledgements acks = new Acknowledgements(engine, own);
-    SyncedWrites synced = new SyncedWrites(engine, settings, stream, history, replicas, acks);
+    SyncedWrites synced = new SyncedWrites(engine, ownParts, acks);
     upstream.confirmsBy(synced::confirmed);
-    SyncCommands commands =
-        new SyncCommands(engine, history, stream, replicas, fullSyncs, upstream, failover, synced);
+    Claims claims = new Claims(engine, history, ranking, synced);
+    SyncCommands commands = new SyncCommands(all, synced, claims);
     registry
         .on("replconf", commands::replconf)
         .on("psync", commands::psync)
@@ -92,6 +97,11 @@ public final class Replication implements CommandFamily {
         .guard(Guard.Place.FEED, Replication::keepsToItself)
         .set(true);
     upstream.register(registry);
+    Continuity continuity = new Continuity(all, settings, synced, claims);
+    registry
+        .beforeStart(() -> continuity.register(persistence))
+        .onRole(isReplica -> claims.forget())
+        .endOfTurn(new Terms(engine, ownParts, synced, upstream.fencing()::epoch)::endOfTurn);
     registerWaits(registry, all, acks, synced);
   }
 
@@ -103,8 +113,6 @@ public final class Replication implements CommandFamily {
     ShutdownWait shutdown = new ShutdownWait(engine, settings, all.history(), all.own(), replicas);
     HandOverWait handOver =
         new HandOverWait(engine, settings, new Supervisors(engine), replicas, shutdown);
-    Runnable started = () -> synced.started(!persistence.isAppendOnly());
-    Continuity continuity = new Continuity(all, settings, started);
     Upkeep upkeep = new Upkeep(all, settings);
     settings.syncReplicas.onChange(synced::switched);
     Guard.Switch least =
@@ -118,9 +126,7 @@ public final class Replication implements CommandFamily {
     registry
         .on("wait", waits::waitForReplicas)
         .endDelay(handOver)
-        .beforeStart(() -> continuity.register(persistence))
         .beforeStart(synced::switched)
-        .beforeStart(started)
         .cron(upkeep::cron)
         .cron(synced::check)
         .onRole(isReplica -> synced.changedRole())

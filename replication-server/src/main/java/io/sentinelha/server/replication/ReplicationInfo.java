@@ -4,6 +4,8 @@ import io.sentinelha.resp.Reply;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.replication.Replication.Parts;
 import io.sentinelha.server.replication.master.Replica;
+import io.sentinelha.server.replication.rank.Rank;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
@@ -47,10 +49,21 @@ final class ReplicationInfo {
     line.accept("master_replid2", history.previousId());
     line.accept("master_repl_offset", history.offset());
     line.accept("second_repl_offset", history.secondOffset());
+    ranks(parts.ranking(), line);
     line.accept("repl_backlog_active", parts.stream().exists() ? 1 : 0);
     line.accept("repl_backlog_size", settings.backlogSize.value());
     line.accept("repl_backlog_first_byte_offset", parts.stream().firstByte());
     line.accept("repl_backlog_histlen", parts.stream().length());
+  }
+
+  private static void ranks(Ranking ranking, BiConsumer<String, Object> line) {
+    Rank rank = ranking.rank();
+    if (rank != null && ranking.isKept()) {
+      line.accept("replication_rank", rank);
+    }
+    if (!ranking.awaited().isEmpty()) {
+      line.accept("master_awaits_replicas", String.join(",", ranking.awaited()));
+    }
   }
 
   /** What the stream takes. Beyond the backlog it is there only because replicas lag. */

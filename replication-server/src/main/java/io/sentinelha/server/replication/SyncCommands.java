@@ -8,6 +8,7 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.Replication.Parts;
 import io.sentinelha.server.replication.master.Announcement;
 import io.sentinelha.server.replication.master.FullSyncs;
 import io.sentinelha.server.replication.master.Replica;
@@ -38,24 +39,16 @@ final class SyncCommands {
   private final SyncedWrites synced;
   private final Claims claims;
 
-  SyncCommands(
-      Engine engine,
-      History history,
-      ReplicationStream stream,
-      Replicas replicas,
-      FullSyncs fullSyncs,
-      Upstream upstream,
-      Failover failover,
-      SyncedWrites synced) {
-    this.engine = engine;
-    this.history = history;
-    this.stream = stream;
-    this.replicas = replicas;
-    this.fullSyncs = fullSyncs;
-    this.upstream = upstream;
-    this.failover = failover;
+  SyncCommands(Parts parts, SyncedWrites synced, Claims claims) {
+    this.engine = parts.engine();
+    this.history = parts.history();
+    this.stream = parts.stream();
+    this.replicas = parts.replicas();
+    this.fullSyncs = parts.fullSyncs();
+    this.upstream = parts.upstream();
+    this.failover = parts.failover();
     this.synced = synced;
-    this.claims = new Claims(engine, history, synced);
+    this.claims = claims;
   }
 
   // --- REPLCONF ---
@@ -77,19 +70,23 @@ final class SyncCommands {
         return;
       }
       if (args.is(i, LostWrites.OPTION)) {
-        claims.checkHistory(args.text(i + 1));
+        claims.checkHistory(nameOf(call), args.text(i + 1));
       } else if (args.is(i, LostWrites.INHERITED)) {
         // One that was promoted has what it was chosen with, be it less by an operator's order.
         if (synced.isOn() && !upstream.wasPromoted()) {
-          claims.checkHistory(args.text(i + 1));
+          claims.checkHistory(nameOf(call), args.text(i + 1));
         }
       } else if (args.is(i, LostWrites.HOLDS)) {
-        claims.checkHolding(args.text(i + 1));
+        claims.checkHolding(nameOf(call), args.text(i + 1));
       } else {
         option(announcement(call.client()), args, i);
       }
     }
     call.reply().ok();
+  }
+
+  private static String nameOf(Call call) {
+    return announcement(call.client()).name(call.client());
   }
 
   private static Announcement announcement(Client client) {
@@ -198,6 +195,7 @@ final class SyncCommands {
     } else if (engine.isReplica() && !upstream.isLinkUp()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
+    claims.follows(nameOf(call));
     // What is in the reply buffer was said before, so it goes before what we hand over ourselves.
     call.reply().drain();
     log.info("Replica {} asks for synchronization", call.client().transport().remote());

@@ -39,7 +39,7 @@ final class ApplierTest {
     ReplicationStream stream = new ReplicationStream(history, new ReplicationSettings());
     stream.create();
     Client client = engine.clients().open(new NoTransport());
-    Applier applier = new Applier(engine, stream, client, () -> {});
+    Applier applier = new Applier(engine, stream, client, question -> {});
     String before = encoded("SET k v");
     byte[] all = (before + encoded("EXPLODE") + encoded("SET k w")).getBytes(ISO_8859_1);
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,11 +182,76 @@ final class LostWritesTest {
 
   @Test
   void whatAReplicaMerelyHoldsCountsForNothingOnceAWriteIsConfirmed() throws Exception {
-    assertThat(master.line("REPLCONF holds other:5")).isEqualTo("+OK\r\n");
+    assertThat(master.line("REPLCONF holds other:5:9.0.5")).isEqualTo("+OK\r\n");
     replica.close();
     restart("empty");
     Node.until(() -> master.info("loading").equals("0"));
-    assertThat(master.line("REPLCONF holds other:5")).startsWith("-LOSTWRITES");
+    assertThat(master.line("REPLCONF holds other:5:9.0.5")).startsWith("-LOSTWRITES");
+  }
+
+  /** What it wrote in between has raised its offset, and is in its file. */
+  @Test
+  void aMasterThatCameBackEmptyIsStillFoundOutAfterAnotherRestart() throws Exception {
+    replica.close();
+    restart("empty");
+    master.line("CONFIG SET sync-replicas-timeout 1");
+    assertThat(master.line("SET junk " + "x".repeat(5_000))).startsWith("-UNCONFIRMED");
+    restart("empty");
+    restartReplica();
+
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
+  }
+
+  @Test
+  void anAppendOnlyFileFromAnEarlierHistoryIsFoundOut() throws Exception {
+    int port = master.port();
+    master.close();
+    try (Stream<Path> files = Files.walk(folder.resolve("one"))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, folder.resolve("backup").resolve(folder.resolve("one").relativize(file)));
+      }
+    }
+    master = Node.ours(port, folder.resolve("one"), SYNCED);
+    Node.until(() -> master.line("SET late v").equals("+OK\r\n"));
+    replica.close();
+    restart("backup");
+    restartReplica();
+
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    assertThat(replica.line("EXISTS k late")).isEqualTo(":2\r\n");
+  }
+
+  @Test
+  void aReplicaThatHasMoreIsWaitedForUntilSomebodyGivesItUp() throws Exception {
+    String keeper = "127.0.0.1:" + replica.port();
+    restart("empty");
+    Node.until(() -> master.info("master_awaits_replicas").equals(keeper));
+    replica.close();
+    restart("empty");
+    replica = Node.ours(folder.resolve("fresh"), SYNCED);
+    replica.follow(master).caughtUpWith(master);
+    master.line("CONFIG SET sync-replicas-timeout 3500");
+
+    assertThat(master.line("SET other w")).startsWith("-UNCONFIRMED");
+    assertThat(master.info("master_awaits_replicas")).isEqualTo(keeper);
+
+    master.line("REPLICAOF NO ONE");
+    Node.until(() -> master.line("SET other w").equals("+OK\r\n"));
+  }
+
+  @Test
+  void aFencedReplicaTellsWhatItHasAndTakesNothing() throws Exception {
+    replica.line("REPLICATION FENCE 3");
+    restart("empty");
+
+    Node.until(() -> replica.info("master_lost_writes").equals("1"));
+    assertThat(master.info("master_awaits_replicas")).isEqualTo("127.0.0.1:" + replica.port());
+    assertThat(master.info("sync_full")).isEqualTo("0");
+
+    restart("one");
+    Node.until(() -> replica.info("master_lost_writes").isEmpty());
+    assertThat(replica.info("master_link_status")).isEqualTo("down");
   }
 
   @Test

@@ -21,4 +21,7 @@ public interface LoadListener {
 
   /** All was loaded, up to here; null if the data belong to no history. */
   void loaded(@Nullable StreamPosition position);
+
+  /** In the place of {@link #loaded}: there is no file to start with. */
+  default void foundNothing() {}
 }

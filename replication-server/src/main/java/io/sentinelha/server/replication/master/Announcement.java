@@ -1,5 +1,7 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.resp.server.Client;
+
 /** What a client has said of itself with REPLCONF before it becomes a replica. */
 public final class Announcement {
 
@@ -20,4 +22,19 @@ public final class Announcement {
   public long fencedIn;
 
   public Announcement() {}
+
+  /** Where the replica behind this connection can be reached. */
+  String host(Client client) {
+    if (!ip.isEmpty()) {
+      return ip;
+    }
+    String remote = client.transport().remote();
+    int colon = remote.lastIndexOf(':');
+    return (colon < 0 ? remote : remote.substring(0, colon)).replace("[", "").replace("]", "");
+  }
+
+  /** The same with the port. */
+  public String name(Client client) {
+    return host(client) + ":" + (port > 0 ? Integer.toString(port) : "<unknown-replica-port>");
+  }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.server.replication.master;
 
 import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.OwnStream;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -14,4 +15,5 @@ public record OwnParts(
     ReplicationStream stream,
     OwnStream own,
     Replicas replicas,
-    FullSyncs fullSyncs) {}
+    FullSyncs fullSyncs,
+    Ranking ranking) {}

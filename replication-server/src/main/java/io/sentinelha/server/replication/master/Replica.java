@@ -58,6 +58,10 @@ public final class Replica implements Feed {
   private boolean streaming;
   private long snapshotOffset;
   private long acknowledged;
+
+  /** From which offset on it knows our term; what it acknowledges before confirms nothing. */
+  long knowsTermAt = Long.MAX_VALUE;
+
   private long ackMillis;
   private long handedOver;
   private long lastLeft;
@@ -110,12 +114,7 @@ public final class Replica implements Feed {
   }
 
   public String ip() {
-    if (!announced.ip.isEmpty()) {
-      return announced.ip;
-    }
-    String remote = client.transport().remote();
-    int colon = remote.lastIndexOf(':');
-    return (colon < 0 ? remote : remote.substring(0, colon)).replace("[", "").replace("]", "");
+    return announced.host(client);
   }
 
   public int port() {
@@ -124,7 +123,7 @@ public final class Replica implements Feed {
 
   /** For the log. */
   public String name() {
-    return ip() + ":" + (port() > 0 ? Integer.toString(port()) : "<unknown-replica-port>");
+    return announced.name(client);
   }
 
   // --- Synchronisation ---

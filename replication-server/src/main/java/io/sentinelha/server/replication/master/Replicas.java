@@ -124,13 +124,17 @@ public final class Replicas {
     return count;
   }
 
-  /** Up to where so many of them have everything; -1 if there are not so many. */
+  /** Up to where so many of them have everything, and our term; -1 if there are not so many. */
   long heldBy(long count) {
     if (count > all.size()) {
       return -1;
     }
     long[] offsets =
-        all.stream().filter(Replica::isOnline).mapToLong(Replica::acknowledged).sorted().toArray();
+        all.stream()
+            .filter(replica -> replica.isOnline() && replica.acknowledged() >= replica.knowsTermAt)
+            .mapToLong(Replica::acknowledged)
+            .sorted()
+            .toArray();
     return count > offsets.length ? -1 : offsets[offsets.length - (int) count];
   }
 

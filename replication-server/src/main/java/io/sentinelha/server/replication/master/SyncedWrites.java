@@ -9,6 +9,7 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.ReplyGate;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
@@ -48,6 +49,7 @@ public final class SyncedWrites implements ReplyGate {
   private final Acknowledgements acks;
   private final ReplicationStream stream;
   private final History history;
+  private final Ranking ranking;
   private final Unconfirmed unconfirmed = new Unconfirmed();
 
   /** Whether {@link #unconfirmed} knows the writes of this server as the master that it is. */
@@ -58,9 +60,6 @@ public final class SyncedWrites implements ReplyGate {
 
   /** Whether it was started as a master that waits for replicas, and has been one since. */
   private boolean isAsStarted;
-
-  private boolean beganEmpty;
-  private boolean beganWithDump;
 
   /** When this master first told a client that replicas have its write. */
   private long firstConfirmedMillis = Long.MAX_VALUE;
@@ -82,27 +81,20 @@ public final class SyncedWrites implements ReplyGate {
   private final Set<HeldReplies> settled = new LinkedHashSet<>();
   private boolean timed;
 
-  public SyncedWrites(
-      Engine engine,
-      ReplicationSettings settings,
-      ReplicationStream stream,
-      History history,
-      Replicas replicas,
-      Acknowledgements acks) {
+  public SyncedWrites(Engine engine, OwnParts parts, Acknowledgements acks) {
     this.engine = engine;
-    this.settings = settings;
-    this.stream = stream;
-    this.history = history;
-    this.replicas = replicas;
+    this.settings = parts.settings();
+    this.stream = parts.stream();
+    this.history = parts.history();
+    this.replicas = parts.replicas();
+    this.ranking = parts.ranking();
     this.acks = acks;
   }
 
-  /** The server starts; told once more when it has read its files, which may take long. */
-  public void started(boolean fromDump) {
-    beganWithDump = fromDump;
+  /** The server has read its files, which may take long. */
+  public void started() {
     engine.updateTime();
     isAsStarted = isOn() && !engine.isReplica();
-    beganEmpty = engine.databases().stream().allMatch(db -> db.keys().size() == 0);
     trustsFromMillis = isAsStarted ? engine.now() + SETTLING_MILLIS : 0;
   }
 
@@ -149,12 +141,9 @@ public final class SyncedWrites implements ReplyGate {
     return isAsStarted && firstConfirmedMillis == Long.MAX_VALUE;
   }
 
-  public boolean beganWithDump() {
-    return beganWithDump;
-  }
-
-  public boolean beganEmpty() {
-    return beganEmpty;
+  /** Whether it is a master that no replica is known or feared to be ahead of. */
+  boolean mayConfirm() {
+    return !engine.isReplica() && engine.now() >= trustsFromMillis && ranking.awaited().isEmpty();
   }
 
   /** A replica has writes that we do not have. Another will take our place, or follow us again. */
@@ -248,7 +237,7 @@ public final class SyncedWrites implements ReplyGate {
     checkedMillis = engine.now();
     long wanted = settings.syncReplicas.value();
     boolean lost = engine.isReplica();
-    if (wanted > 0 && !lost && engine.now() >= trustsFromMillis) {
+    if (wanted > 0 && mayConfirm()) {
       confirmed = Math.max(confirmed, replicas.heldBy(wanted));
     }
     if (waiting.isEmpty()) {

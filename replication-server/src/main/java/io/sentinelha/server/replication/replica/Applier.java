@@ -12,6 +12,7 @@ import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,7 @@ public final class Applier {
   private final Engine engine;
   private final ReplicationStream stream;
   private final Client client;
-  private final Runnable acknowledge;
+  private final Consumer<Args> acknowledge;
   private final RequestReader reader = new RequestReader();
 
   /** What has arrived and does not count yet: {@code kept[0, keptTo)}. */
@@ -66,9 +67,10 @@ public final class Applier {
    * A runner.
    *
    * @param client that the commands are those of; it writes no replies
-   * @param acknowledge sends how far we are
+   * @param acknowledge is given the master's question, and sends how far we are
    */
-  public Applier(Engine engine, ReplicationStream stream, Client client, Runnable acknowledge) {
+  public Applier(
+      Engine engine, ReplicationStream stream, Client client, Consumer<Args> acknowledge) {
     this.engine = engine;
     this.stream = stream;
     this.client = client;
@@ -152,7 +154,7 @@ public final class Applier {
       Args args = reader.args();
       if (isGetAck(args)) {
         counted = pass(bytes, counted, done);
-        acknowledge.run();
+        acknowledge.accept(args);
       } else if (args.count() > 0) {
         run(args);
         if (refusal != null) {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @see "docs/server.md, An empty master"
  */
-final class EmptyMasters {
+public final class EmptyMasters {
 
   private static final Logger log = LoggerFactory.getLogger(EmptyMasters.class);
   private static final Bytes EVENT = Bytes.of("+refused-empty-master".getBytes(UTF_8));
@@ -32,7 +32,7 @@ final class EmptyMasters {
     this.settings = settings;
   }
 
-  static long keysOf(Engine engine) {
+  public static long keysOf(Engine engine) {
     return engine.databases().stream().mapToLong(db -> db.keys().size()).sum();
   }
 

@@ -128,6 +128,11 @@ public final class Fetch implements MasterLinkOwner {
   }
 
   @Override
+  public void toldTerm(String term) {
+    parts.ranking().follow(term);
+  }
+
+  @Override
   public void up(MasterLink from) {
     standing.flows(from);
   }

@@ -58,6 +58,7 @@ final class Handshake {
   private final long from;
   private final boolean handsOver;
   private Stage stage = Stage.PING;
+  private boolean wantsStream = true;
 
   /**
    * A talk.
@@ -86,6 +87,11 @@ final class Handshake {
   void say(boolean mustWork, String... words) {
     sent.add(new Sent(words[0], mustWork));
     output.send(words);
+  }
+
+  /** The talk ends when the master has answered what was said. */
+  void askForNothing() {
+    wantsStream = false;
   }
 
   /** The next line of the master, without its end. Empty ones only say that it is there. */
@@ -130,8 +136,11 @@ final class Handshake {
       fail("Unable to " + about.name() + " to MASTER: " + shown(line));
       return;
     }
-    if (sent.isEmpty()) {
+    if (sent.isEmpty() && wantsStream) {
       ask();
+    } else if (sent.isEmpty()) {
+      stage = Stage.OVER;
+      partner.later("this replica is fenced, and has only told what it has");
     }
   }
 

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.rank.Rank;
+import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +28,7 @@ public final class LostWrites {
   /** The same from a replica that has never followed this master, which succeeds the one before. */
   public static final String INHERITED = "inherited";
 
-  /** From any other: what its data are. Only a master that has confirmed nothing yet minds. */
+  /** From any: its history, offset and rank. Only a master that has confirmed nothing yet minds. */
   public static final String HOLDS = "holds";
 
   public static final String CODE = "LOSTWRITES";
@@ -36,6 +38,7 @@ public final class LostWrites {
 
   private final Engine engine;
   private final ReplicationSettings settings;
+  private final Ranking ranking;
 
   /** Whether the stream of this master has flowed since we were told to follow it. */
   private boolean hasFollowed;
@@ -48,10 +51,8 @@ public final class LostWrites {
 
   private boolean refused;
 
-  /** Whether somebody has said after a refusal that the data may go. */
-  private boolean mayGo;
-
-  LostWrites(Engine engine, ReplicationSettings settings) {
+  LostWrites(Engine engine, ReplicationSettings settings, Ranking ranking) {
+    this.ranking = ranking;
     this.engine = engine;
     this.settings = settings;
   }
@@ -82,7 +83,6 @@ public final class LostWrites {
     }
     hasFollowed = false;
     refused = false;
-    mayGo = false;
   }
 
   private void inherit(History history, long offset) {
@@ -92,7 +92,7 @@ public final class LostWrites {
   /** Somebody insists on the master that was refused. */
   void letGo() {
     forget();
-    mayGo = true;
+    ranking.giveUp();
   }
 
   /** We are a master. */
@@ -101,7 +101,6 @@ public final class LostWrites {
     hasFollowed = false;
     isCopy = false;
     refused = false;
-    mayGo = false;
   }
 
   /** The stream flows. */
@@ -119,13 +118,16 @@ public final class LostWrites {
       handshake.say(false, "REPLCONF", OPTION, all);
     } else if (inherited != null) {
       handshake.say(false, "REPLCONF", INHERITED, inherited);
-    } else if (isOn && !mayGo && history.offset() > 0 && EmptyMasters.keysOf(engine) > 0) {
-      handshake.say(false, "REPLCONF", HOLDS, all);
-      if (standing.mayGoOn() && history.secondOffset() > 0) {
-        String before = history.previousId() + ":" + (history.secondOffset() - 1);
-        handshake.say(false, "REPLCONF", HOLDS, before);
-      }
     }
+    Rank rank = ranking.rank();
+    if (isOn && rank != null && !rank.equals(Rank.LOWEST) && EmptyMasters.keysOf(engine) > 0) {
+      handshake.say(false, "REPLCONF", HOLDS, all + ":" + rank);
+    }
+  }
+
+  /** The master has nothing against that, though its stream was not asked for. */
+  void accepted() {
+    refused = false;
   }
 
   /** The master does not have that. */

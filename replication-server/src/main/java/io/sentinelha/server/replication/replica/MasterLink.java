@@ -1,5 +1,8 @@
 package io.sentinelha.server.replication.replica;
 
+import static io.sentinelha.server.keyspace.NotificationClass.STREAM;
+
+import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Engine;
@@ -271,7 +274,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     master.attach(LinkRole.class, LinkRole.MASTER);
     DataSession.of(master).select(engine.databases().get(database));
     client = master;
-    applier = new Applier(engine, stream, master, this::acknowledge);
+    applier = new Applier(engine, stream, master, this::asked);
     stage = LinkStage.STREAM;
     upMillis = engine.now();
     lastReadMillis = engine.now();
@@ -334,6 +337,13 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     } else if (stage == LinkStage.LOADING) {
       output.raw("\n");
     }
+  }
+
+  private void asked(Args question) {
+    if (question.count() > 2 && question.length(2) > 1) {
+      owner.toldTerm(question.text(2));
+    }
+    acknowledge();
   }
 
   /** Tells the master how far we are. */

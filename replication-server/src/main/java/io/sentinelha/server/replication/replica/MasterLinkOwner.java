@@ -26,6 +26,9 @@ interface MasterLinkOwner {
   /** Up to where the master may count on us. */
   long acknowledgeable();
 
+  /** The stream tells of a master's term. */
+  void toldTerm(String term);
+
   /** The stream flows from here on. */
   void up(MasterLink link);
 

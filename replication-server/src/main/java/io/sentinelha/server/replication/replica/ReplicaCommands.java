@@ -15,6 +15,7 @@ import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.stream.History;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,6 +98,8 @@ final class ReplicaCommands {
         log.info(
             "MASTER MODE enabled (user request from '{}')", call.client().transport().remote());
         upstream.promote();
+      } else if (!call.engine().isInTransaction()) {
+        parts.ranking().await(List.of()); // What those replicas have may go.
       }
       call.reply().ok();
       return;

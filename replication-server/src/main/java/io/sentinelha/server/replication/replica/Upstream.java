@@ -64,7 +64,7 @@ public final class Upstream implements MasterLinkOwner {
     this.parts = parts;
     this.engine = engine;
     this.emptyMasters = new EmptyMasters(engine, parts.settings());
-    this.lostWrites = new LostWrites(engine, parts.settings());
+    this.lostWrites = new LostWrites(engine, parts.settings(), parts.ranking());
     this.standing = new Standing(parts, engine);
     this.missedCommand = new MissedCommand(engine);
     this.retries = new Retries(engine);
@@ -169,7 +169,7 @@ public final class Upstream implements MasterLinkOwner {
 
   /** The database that the stream of the master is in; for dumps. */
   public int database() {
-    MasterLink current = link != null ? link : fetch.link();
+    MasterLink current = isLinkUp() ? link : fetch.link();
     return current != null && current.isUp() ? current.database() : standing.database();
   }
 
@@ -348,7 +348,7 @@ public final class Upstream implements MasterLinkOwner {
     if (master == null
         || !connector.isOpen()
         || link != null
-        || fencing.isUp()
+        || (fencing.isUp() && parts.settings().syncReplicas.value() == 0)
         || engine.keys().isLoading()
         || !retries.isDue()) {
       return;
@@ -365,6 +365,9 @@ public final class Upstream implements MasterLinkOwner {
   public void introduce(Handshake handshake) {
     connector.introduce(handshake);
     lostWrites.tell(handshake, standing, parts.history());
+    if (fencing.isUp()) {
+      handshake.askForNothing(); // A master that came back with less must hear of it all the same.
+    }
   }
 
   @Override
@@ -426,6 +429,11 @@ public final class Upstream implements MasterLinkOwner {
   }
 
   @Override
+  public void toldTerm(String term) {
+    parts.ranking().follow(term);
+  }
+
+  @Override
   public void up(MasterLink from) {
     standing.flows(from);
     acknowledged = 0;
@@ -450,6 +458,8 @@ public final class Upstream implements MasterLinkOwner {
     log.warn("{}: {}: {}", what, master, why);
     if (loss == Loss.OUTDATED) {
       lostWrites.told(master, parts.history());
+    } else if (loss == Loss.NOT_NOW && fencing.isUp()) {
+      lostWrites.accepted();
     }
     Refusal refusal = from.refusal();
     if (refusal != null) {

@@ -14,9 +14,15 @@ public final class History {
   private String previousId = NONE;
   private long secondOffset = -1;
   private long offset;
+  private Runnable beforeChange = () -> {};
 
   public History(String id) {
     this.id = id;
+  }
+
+  /** Runs this before the data get another id. */
+  public void beforeChange(Runnable listener) {
+    beforeChange = listener;
   }
 
   /** 40 hex digits. */
@@ -45,6 +51,7 @@ public final class History {
 
   /** Goes on under another id, and remembers this one. */
   public void shift(String newId) {
+    beforeChange.run();
     previousId = id;
     secondOffset = offset + 1;
     id = newId;
@@ -52,12 +59,14 @@ public final class History {
 
   /** Another history begins: nobody who knows this one can go on. The offset stays. */
   public void renew(String newId) {
+    beforeChange.run();
     id = newId;
     forgetPrevious();
   }
 
   /** The data are those of another server now. */
   public void adopt(String newId, long newOffset) {
+    beforeChange.run();
     id = newId;
     offset = newOffset;
     forgetPrevious();

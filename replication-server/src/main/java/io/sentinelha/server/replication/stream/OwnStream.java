@@ -7,6 +7,7 @@ import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.keyspace.Propagation;
+import java.util.List;
 
 /**
  * What we put into the stream ourselves, as a master: our writes, and what keeps replicas awake. A
@@ -70,5 +71,17 @@ public final class OwnStream implements Propagation {
   /** Asks all replicas how far they are. */
   public void askForAcks() {
     stream.append(GETACK, 0, GETACK.length);
+  }
+
+  /**
+   * The same with a word for replicas of our kind, where Redis expects a star and reads nothing.
+   */
+  public void askForAcks(String word) {
+    Encoder command = new Encoder();
+    command.array(3);
+    for (String part : List.of("REPLCONF", "GETACK", word)) {
+      command.bulk(part.getBytes(ISO_8859_1));
+    }
+    stream.append(command.array(), 0, command.length());
   }
 }

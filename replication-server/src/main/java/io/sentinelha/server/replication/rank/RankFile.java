@@ -1,0 +1,90 @@
+package io.sentinelha.server.replication.rank;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.server.persist.Persistence;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a server knows about its data beyond what they say themselves: a small file beside them,
+ * replaced as a whole. Without it a server knows less and says so, so no fault of it ends a start.
+ */
+final class RankFile {
+
+  private static final Logger log = LoggerFactory.getLogger(RankFile.class);
+  private static final String NAME = "replication.rank";
+  private static final String NONE = "-";
+  private static final Pattern TEXT =
+      Pattern.compile("format 1\nrank (\\S+)\nhistory (\\S+)\nawaits((?: \\S++)*+)\n");
+
+  /**
+   * What it says.
+   *
+   * @param rank null if it is not known
+   * @param history in which the rank grows from there on; null if it stands still
+   * @param awaited replicas that have more than this master came back with
+   */
+  record Notes(@Nullable Rank rank, @Nullable String history, List<String> awaited) {
+    static final Notes EMPTY = new Notes(null, null, List.of());
+  }
+
+  private final Path path;
+
+  RankFile(Path folder) {
+    this.path = folder.resolve(NAME);
+  }
+
+  boolean exists() {
+    return Files.exists(path);
+  }
+
+  Notes read() {
+    if (!exists()) {
+      return Notes.EMPTY;
+    }
+    String why = "it is not what this server writes";
+    try {
+      Matcher lines = TEXT.matcher(Files.readString(path, ISO_8859_1).replace("\r\n", "\n"));
+      if (lines.matches()) {
+        return new Notes(
+            Rank.parse(lines.group(1)),
+            lines.group(2).equals(NONE) ? null : lines.group(2),
+            Arrays.stream(lines.group(3).split(" ", -1)).skip(1).toList());
+      }
+    } catch (IOException e) {
+      why = e.toString();
+    }
+    log.warn("{} is passed over: {}. The data have no rank until a master gives one", path, why);
+    return Notes.EMPTY;
+  }
+
+  void write(Notes notes) {
+    String text =
+        "format 1\nrank "
+            + Objects.toString(notes.rank(), NONE)
+            + "\nhistory "
+            + Objects.toString(notes.history(), NONE)
+            + "\nawaits"
+            + notes.awaited().stream().map(name -> " " + name).collect(Collectors.joining())
+            + "\n";
+    try {
+      Persistence.writeFile(path, text.getBytes(ISO_8859_1));
+    } catch (IOException e) {
+      log.error(
+          "{} cannot be written: {}. After a restart these data count for less than they are",
+          path,
+          e.toString());
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.sentinelha.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.server.replication.rank.Rank;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Of two servers, the one of higher rank has every acknowledged write of the other. */
+final class RankTest {
+
+  private static final String[] SYNCED = {
+    "--sync-replicas", "1", "--sync-replicas-timeout", "8000", "--appendonly", "yes"
+  };
+
+  @TempDir private Path folder;
+  private Node master;
+  private Node replica;
+
+  @BeforeEach
+  void start() throws Exception {
+    master = Node.ours(folder.resolve("master"));
+    master.line("CONFIG SET sync-replicas 1 sync-replicas-timeout 8000");
+    replica = Node.ours(folder.resolve("replica"), SYNCED);
+    replica.follow(master).caughtUpWith(master);
+    assertThat(master.line("SET k v")).isEqualTo("+OK\r\n");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    replica.close();
+    master.close();
+  }
+
+  private static Rank rankOf(Node node) throws Exception {
+    return Objects.requireNonNull(Rank.parse(node.info("replication_rank")));
+  }
+
+  private static void writeUnconfirmed(Node node) throws Exception {
+    node.line("CONFIG SET sync-replicas-timeout 1");
+    assertThat(node.line("SET junk " + "x".repeat(5_000))).startsWith("-UNCONFIRMED");
+    node.line("CONFIG SET sync-replicas-timeout 8000");
+  }
+
+  private void restartReplica(String... more) throws Exception {
+    replica.close();
+    String[] all = Stream.of(SYNCED, more).flatMap(Stream::of).toArray(String[]::new);
+    replica = Node.ours(folder.resolve("replica"), all);
+    Node.until(() -> replica.info("loading").equals("0"));
+  }
+
+  @Test
+  void whoFollowsTheSuccessorOutranksAFormerMasterThatIsFurther() throws Exception {
+    replica.line("REPLICATION FENCE 7");
+    replica.line("REPLICAOF NO ONE");
+    writeUnconfirmed(master);
+    try (Node third = Node.ours(folder.resolve("third"))) {
+      third.follow(replica);
+      assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
+
+      assertThat(third.info("replication_rank")).startsWith("7.0.");
+      assertThat(rankOf(third)).isGreaterThan(rankOf(master));
+      assertThat(rankOf(third).offset()).isLessThan(rankOf(master).offset());
+    }
+  }
+
+  @Test
+  void whatAMasterWritesBeforeAnybodyFollowsItDoesNotCount() throws Exception {
+    replica.line("REPLICATION FENCE 7");
+    Rank before = rankOf(replica);
+    replica.line("REPLICAOF NO ONE");
+    writeUnconfirmed(replica);
+    assertThat(rankOf(replica)).isEqualTo(before);
+
+    restartReplica();
+
+    assertThat(rankOf(replica)).isEqualTo(before);
+  }
+
+  @Test
+  void aRankOutlastsARestart() throws Exception {
+    replica.line("REPLICATION FENCE 7");
+    Rank before = rankOf(replica);
+
+    restartReplica("--replicaof", "127.0.0.1", "" + master.port());
+
+    assertThat(rankOf(replica)).isEqualTo(before).isGreaterThan(Rank.LOWEST);
+  }
+
+  @Test
+  void aServerWhoseDataAreGoneHasTheLowestRankWhateverItsFileSays() throws Exception {
+    restartReplica("--appendonly", "no", "--dbfilename", "none.rdb");
+
+    assertThat(rankOf(replica)).isEqualTo(Rank.LOWEST);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "format 2\n",
+        "format 1\nrank 9.0.1\nhistory another\nawaits\n",
+        "format 1\nrank 9.0.99999999\nhistory -\nawaits\n"
+      })
+  void aFileThatDoesNotFitTheDataGivesThemNoRank(String text) throws Exception {
+    replica.line("REPLICATION FENCE 7");
+    Files.writeString(folder.resolve("replica/replication.rank"), text);
+
+    restartReplica("--replicaof", "127.0.0.1", "" + master.port());
+
+    assertThat(replica.line("GET k")).isEqualTo("$1\r\nv\r\n");
+    assertThat(replica.info("replication_rank")).isEmpty();
+  }
+
+  @Test
+  void aServerThatHasNothingToDoWithSyncReplicasKeepsNoRank() throws Exception {
+    try (Node plain = Node.ours(folder.resolve("plain"));
+        Node follower = Node.ours(folder.resolve("follower"))) {
+      plain.line("SET k v");
+      follower.follow(plain).caughtUpWith(plain);
+      plain.line("WAIT 1 1000");
+
+      assertThat(follower.info("replication_rank")).isEmpty();
+      assertThat(folder.resolve("plain/replication.rank")).doesNotExist();
+      assertThat(folder.resolve("follower/replication.rank")).doesNotExist();
+    }
+  }
+}
