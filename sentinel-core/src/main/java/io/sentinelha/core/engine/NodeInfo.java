@@ -29,6 +29,7 @@ import java.util.OptionalLong;
  * @param abstains whether a supervisor says that it cannot vote at present
  * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
  * @param isLongUp whether it was started {@link #SETTLED_MILLIS} ago or earlier
+ * @param rank empty when it does not know, or is no bundled server
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
@@ -55,7 +56,8 @@ public record NodeInfo(
     @Since(2) boolean isOurKind,
     @Since(2) boolean abstains,
     @Since(2) long fencedIn,
-    @Since(2) boolean isLongUp) {
+    @Since(2) boolean isLongUp,
+    @Since(2) Optional<Rank> rank) {
 
   /** So long after its start, what a primary took since counts for more than what it lost. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -90,7 +92,8 @@ public record NodeInfo(
         isOurKind,
         abstains,
         fencedIn,
-        isLongUp);
+        isLongUp,
+        rank);
   }
 
   /** Reads the text of an INFO reply; lines that make no sense are passed over. */
@@ -120,6 +123,7 @@ public record NodeInfo(
     private boolean abstains;
     private long fencedIn;
     private boolean isLongUp;
+    private Optional<Rank> rank = Optional.empty();
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
     private Optional<String> replId2 = Optional.empty();
@@ -145,6 +149,7 @@ public record NodeInfo(
         case "master_replid2" -> replId2 = Optional.of(value);
         case "master_repl_offset" -> offset = number(value);
         case "second_repl_offset" -> secondOffset = number(value);
+        case "replication_rank" -> rank = Rank.parse(value);
         case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
         case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
         case "loading" -> isLoading = value.equals("1");
@@ -269,7 +274,8 @@ public record NodeInfo(
           isOurKind,
           abstains,
           fencedIn,
-          isLongUp);
+          isLongUp,
+          rank);
     }
   }
 }

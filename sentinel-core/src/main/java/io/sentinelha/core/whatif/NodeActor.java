@@ -112,7 +112,8 @@ final class NodeActor implements Actor {
         false,
         false,
         0,
-        false);
+        false,
+        Optional.empty());
   }
 
   @Override
@@ -219,7 +220,8 @@ final class NodeActor implements Actor {
         false,
         false,
         info.fencedIn(),
-        info.isLongUp());
+        info.isLongUp(),
+        info.rank());
   }
 
   private static Optional<Long> known(OptionalLong offset) {

@@ -14,6 +14,7 @@ import io.sentinelha.core.engine.Role;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -32,6 +33,7 @@ public final class DataServer extends Host {
   private final Replication replication = new Replication(this);
   final ReplicaFence fence = new ReplicaFence(this);
   final Refusals refusals = new Refusals(this);
+  final Ranking ranking = new Ranking(this);
   final Trust trust = new Trust(this);
   final List<Client> clients = new ArrayList<>();
   private String runId;
@@ -174,12 +176,16 @@ public final class DataServer extends Host {
       case EMPTY -> data = Dataset.empty(world.newId(), 0);
       case FOREIGN -> data = Dataset.empty(world.newId(), 1_000_000);
     }
+    if (with != Start.DATA) {
+      ranking.lose(with == Start.EMPTY);
+    }
     if (isPrimary()) {
+      ranking.freeze();
       data.fork(world.newId()); // A primary that restarts begins a new stream.
     }
     replication.begin();
     refusals.forget();
-    trust.restarted(with == Start.OLD);
+    trust.restarted(with == Start.DATA);
     switch (with) {
       case DATA -> {}
       case OLD -> replaced(before, Observer.Discard.OLD_FILE);
@@ -193,6 +199,9 @@ public final class DataServer extends Host {
 
   void replace(Dataset by) {
     Dataset before = data;
+    if (!by.stream().equals(data.stream())) {
+      ranking.freeze();
+    }
     data = by;
     replaced(before, Observer.Discard.RESYNC);
   }
@@ -410,6 +419,7 @@ public final class DataServer extends Host {
     trust.changedRole();
     if (promoted) {
       world.journal.note(this, "becomes a primary");
+      ranking.freeze();
       data.fork(world.newId());
       replication.endFollowing();
       promotions++;
@@ -427,6 +437,24 @@ public final class DataServer extends Host {
     List<Client> attached = new ArrayList<>(clients);
     clients.clear();
     attached.forEach(client -> client.cutOff(this));
+  }
+
+  /** Its role, its data and what it refuses, for the message of a failure. */
+  public String describe() {
+    History own = data.history();
+    return String.format(
+        Locale.ROOT,
+        "%s follows %s, has %.4s:%d after %.4s:%d, rank %s%s%s%s",
+        this,
+        follows.map(Endpoint::host).orElse("nobody"),
+        own.id(),
+        own.offset(),
+        own.previousId(),
+        own.forkedAt() - 1,
+        ranking.rank().map(Object::toString).orElse("unknown"),
+        refusals.keepsMore() ? ", keeps more" : "",
+        refusals.refusesEmpty() ? ", refuses an empty primary" : "",
+        fence.isUp() ? ", fenced in " + fence.epoch() : "");
   }
 
   /** What INFO says. */
@@ -456,6 +484,7 @@ public final class DataServer extends Host {
         false,
         false,
         fence.isUp() ? fence.epoch() : 0,
-        world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS);
+        world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
+        ranking.rank().filter(rank -> isSynchronous() || !rank.equals(Ranking.LOWEST)));
   }
 }

@@ -71,8 +71,7 @@ final class Refusals {
     if (!me.isSynchronous()) {
       return false;
     }
-    if (isToldOfLoss(source.trust)) {
-      keepsMore = true;
+    if (tells(source)) {
       return true;
     }
     boolean erases =
@@ -83,13 +82,20 @@ final class Refusals {
     return erases;
   }
 
+  /** It says what it has; returns whether the primary lacks some of that. */
+  boolean tells(DataServer source) {
+    boolean isLost = isToldOfLoss(source.trust);
+    keepsMore = isLost || (keepsMore && !me.fence.isUp());
+    return isLost;
+  }
+
   private boolean isToldOfLoss(Trust primary) {
     Claim all = new Claim(me.data().stream(), me.data().offset());
-    if (hasFollowed) {
-      return primary.admitsLossOf(all);
-    }
-    return inherited.isPresent()
-        ? !primary.wasPromoted() && primary.admitsLossOf(inherited.get())
-        : primary.admitsToLessThan(me.data());
+    boolean lacksHistory =
+        hasFollowed
+            ? primary.admitsLossOf(me, all)
+            : !primary.wasPromoted()
+                && inherited.filter(claim -> primary.admitsLossOf(me, claim)).isPresent();
+    return lacksHistory || primary.isOutrankedBy(me);
   }
 }

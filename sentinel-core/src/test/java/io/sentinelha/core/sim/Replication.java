@@ -128,6 +128,12 @@ final class Replication {
     if (follower == null || follower.link != number || !me.isPrimary()) {
       return;
     }
+    if (!me.ranking.grows()
+        && me.trust.isGiven()
+        && followers.size() >= me.guard().syncReplicas()) {
+      me.ranking.beginTerm();
+      me.append(0);
+    }
     follower.confirmed = Math.max(follower.confirmed, offset);
     List<Waiting> done = waiting.stream().filter(this::isDone).toList();
     waiting.removeAll(done);
@@ -145,7 +151,7 @@ final class Replication {
   private void confirmTo(DataServer source) {
     if (source.isSynchronous() && !world().network.isCut(me, source)) {
       int number = link;
-      long offset = me.data().offset();
+      long offset = me.ranking.learnFrom(source) ? me.data().offset() : -1;
       world()
           .scheduler
           .in(
@@ -182,9 +188,16 @@ final class Replication {
 
   private void fetched(int number, long epoch, Dataset copy) {
     if (number == link && me.fence.isUpIn(epoch) && copy.continues(me.data(), Long.MAX_VALUE)) {
-      me.data().adoptStreamOf(copy);
+      adoptStreamOf(copy);
       me.data().catchUp(copy, copy.offset());
     }
+  }
+
+  private void adoptStreamOf(Dataset source) {
+    if (!source.stream().equals(me.data().stream())) {
+      me.ranking.freeze();
+    }
+    me.data().adoptStreamOf(source);
   }
 
   private void dropFollowers() {
@@ -234,7 +247,8 @@ final class Replication {
 
   /** Connects to the primary if it can be reached. */
   void connect() {
-    if (!me.isRunning() || me.isPrimary() || me.fence.isUp() || state != State.DOWN) {
+    boolean isSilent = me.fence.isUp() && !me.isSynchronous();
+    if (!me.isRunning() || me.isPrimary() || isSilent || state != State.DOWN) {
       return;
     }
     Endpoint to = me.follows().orElseThrow();
@@ -245,6 +259,10 @@ final class Replication {
     if (me.isSynchronous() && !source.isAlive()) {
       return; // The bundled server tries once a second.
     }
+    if (me.fence.isUp()) {
+      tellWhatItHas(source);
+      return;
+    }
     state = State.CONNECTING;
     heardAt = now();
     int number = ++link;
@@ -253,6 +271,13 @@ final class Replication {
         .in(
             world().network.latency() + world().network.latency(),
             () -> source.receive(() -> source.replication().requested(me, number)));
+  }
+
+  /** A fenced replica asks for nothing. */
+  private void tellWhatItHas(DataServer source) {
+    if (source.isRunning()) {
+      me.refusals.tells(source);
+    }
   }
 
   private boolean isCutFrom(DataServer other) {
@@ -272,6 +297,7 @@ final class Replication {
     }
     boolean partial = me.data().continues(replica.data(), world().backlog());
     followers.put(replica, new Follower(number, now()));
+    me.trust.attached(replica);
     if (partial) {
       long upTo = me.data().offset();
       String stream = me.data().stream();
@@ -303,7 +329,7 @@ final class Replication {
                   && source.data().stream().equals(stream)
                   && source.data().continues(me.data(), Long.MAX_VALUE);
           if (valid) {
-            me.data().adoptStreamOf(source.data());
+            adoptStreamOf(source.data());
             me.data().catchUp(source.data(), upTo);
             up(source);
           } else if (number == link) {

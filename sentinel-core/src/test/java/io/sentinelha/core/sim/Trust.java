@@ -2,6 +2,9 @@ package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Rank;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Whether a bundled primary confirms writes: not right after its start, and not while a replica has
@@ -15,12 +18,16 @@ final class Trust {
   private static final long OUTDATED_MILLIS = 5_000;
 
   private final DataServer me;
+
+  /** Replicas that have more, and are waited for; they outlast a restart. */
+  private final Set<DataServer> keepers = new HashSet<>();
+
   private long from;
   private long confirmed;
   private long firstConfirmedAt = Long.MAX_VALUE;
   private boolean wasPromoted;
   private boolean beganAsPrimary;
-  private boolean beganWithDump;
+  private Rank began = Ranking.LOWEST;
 
   Trust(DataServer me) {
     this.me = me;
@@ -30,15 +37,18 @@ final class Trust {
     return me.world.scheduler.now();
   }
 
-  void restarted(boolean fromDump) {
-    beganWithDump = fromDump;
+  void restarted(boolean hasItsDisk) {
+    Set<DataServer> awaited = hasItsDisk ? Set.copyOf(keepers) : Set.of();
     changedRole();
+    keepers.addAll(awaited);
     wasPromoted = false;
     beganAsPrimary = me.isPrimary();
+    began = me.ranking.asPrimary();
     from = me.isPrimary() ? now() + SETTLING_MILLIS : 0;
   }
 
   void changedRole() {
+    keepers.clear();
     confirmed = 0;
     beganAsPrimary = false;
     firstConfirmedAt = Long.MAX_VALUE;
@@ -51,7 +61,16 @@ final class Trust {
   }
 
   boolean isGiven() {
-    return now() >= from;
+    return now() >= from && keepers.isEmpty();
+  }
+
+  /** A replica follows. */
+  void attached(DataServer replica) {
+    keepers.remove(replica);
+  }
+
+  private boolean isUnproven() {
+    return beganAsPrimary && firstConfirmedAt == Long.MAX_VALUE;
   }
 
   /** Up to where clients were told that replicas have their writes. */
@@ -65,30 +84,33 @@ final class Trust {
   }
 
   /** A replica says what it has; returns whether it is told that this is missing here. */
-  boolean admitsLossOf(Refusals.Claim claim) {
+  boolean admitsLossOf(DataServer replica, Refusals.Claim claim) {
     History own = me.data().history();
     boolean lacks =
         me.isPrimary()
             && own.heldOf(claim.stream()) < claim.offset()
             && claim.offset() >= own.forkedAt()
             && now() - firstConfirmedAt < NodeInfo.SETTLED_MILLIS;
-    if (lacks) {
-      from = now() + OUTDATED_MILLIS;
-    }
-    return lacks;
+    return admits(replica, lacks);
   }
 
-  /** The same for a replica that knows only what its data are. */
-  boolean admitsToLessThan(Dataset held) {
-    History own = me.data().history();
-    long further = beganWithDump ? held.offset() : held.history().heldOf(own.previousId());
+  /** The same by the replica's rank. */
+  boolean isOutrankedBy(DataServer replica) {
+    Dataset held = replica.data();
     boolean lacks =
-        beganAsPrimary
-            && firstConfirmedAt == Long.MAX_VALUE
-            && !held.stream().equals(own.id())
-            && (own.forkedAt() <= 1 ? !held.isEmpty() : further >= own.forkedAt());
+        isUnproven()
+            && !held.isEmpty()
+            && me.data().history().heldOf(held.stream()) < held.offset()
+            && replica.ranking.rank().orElse(Ranking.LOWEST).compareTo(began) > 0;
+    return admits(replica, lacks);
+  }
+
+  private boolean admits(DataServer replica, boolean lacks) {
     if (lacks) {
       from = now() + OUTDATED_MILLIS;
+      if (isUnproven()) {
+        keepers.add(replica);
+      }
     }
     return lacks;
   }

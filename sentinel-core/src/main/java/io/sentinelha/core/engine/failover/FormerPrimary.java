@@ -17,19 +17,22 @@ final class FormerPrimary {
   /**
    * Whether it still calls itself a primary, so that it must be made a replica to be cut off. One
    * that has followed the present primary is left alone: it is its successor, or has lost writes
-   * that the primary may come back with.
+   * that the primary may come back with. Where ranks tell who has those, it is like any other.
    */
   static boolean mustBeDemoted(DataNode node) {
     WatchedPrimary primary = node.primary;
     DataNode leading = primary.node();
     if (node.reportedRole != Role.PRIMARY
-        || node.hasBeenItsReplica
         || node.isLoading
         || node.isAliasOf(leading)
         || Lossless.isSuccessor(node)) {
       return false;
     }
-    return leading.reportedRole == Role.PRIMARY
+    if (KeptWrites.areRanked(primary)) {
+      return true;
+    }
+    return !node.hasBeenItsReplica
+        && leading.reportedRole == Role.PRIMARY
         && leading.hasLed
         && !leading.attached.contains(node.address)
         && leading

@@ -1,8 +1,13 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.Rank;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether to believe a replica that keeps its data because the primary came back with less. One
@@ -15,12 +20,53 @@ final class KeptWrites {
 
   /** Whether it has all that somebody keeps, be it itself, and nobody may have later writes. */
   static boolean areTheLast(DataNode replica) {
+    if (areRanked(replica.primary)) {
+      return isOfTheHighestRank(replica);
+    }
     return replica.primary.replicas().stream()
         .filter(keeper -> keeper.keepsMore && (keeper == replica || hasAllOf(replica, keeper)))
         .anyMatch(
             keeper ->
                 replica.primary.replicas().stream()
                     .noneMatch(other -> mayBeLater(other, replica, keeper)));
+  }
+
+  /** Whether the primary came back with less, and all who may have the rest tell their ranks. */
+  static boolean areRanked(WatchedPrimary primary) {
+    return primary.settings.isLossless()
+        && (primary.replicas().stream()
+                .anyMatch(r -> r.followsPrimary() && (r.keepsMore || r.refusesEmpty))
+            || primary.node().comeback.lost(primary).isPresent())
+        && rivals(primary).allMatch(node -> node.rank.isPresent())
+        && rivals(primary).anyMatch(node -> node.rank.filter(r -> r.offset() > 0).isPresent());
+  }
+
+  /** Not those that have gone on with what the primary came back with. */
+  private static Stream<DataNode> rivals(WatchedPrimary primary) {
+    return primary.replicas().stream()
+        .filter(node -> !node.isDown() && !node.isAliasOf(primary.node()))
+        .filter(
+            node ->
+                primary.replicas().stream()
+                    .filter(keeper -> keeper.keepsMore)
+                    .noneMatch(
+                        keeper -> node.history.filter(h -> isRefused(h.id(), keeper)).isPresent()));
+  }
+
+  /**
+   * Or has all that one of that rank has. Within one stream the offset decides: ranks stand still
+   * under a primary that tells no term.
+   */
+  private static boolean isOfTheHighestRank(DataNode replica) {
+    Optional<Rank> highest =
+        rivals(replica.primary).flatMap(node -> node.rank.stream()).max(Comparator.naturalOrder());
+    Optional<String> stream = replica.history.map(History::id);
+    return rivals(replica.primary)
+            .filter(node -> node.rank.equals(highest))
+            .anyMatch(node -> node == replica || hasAllOf(replica, node))
+        && rivals(replica.primary)
+            .filter(node -> node.reportedRole == Role.REPLICA && node.offset > replica.offset)
+            .noneMatch(node -> node.history.map(History::id).equals(stream));
   }
 
   private static boolean hasAllOf(DataNode replica, DataNode keeper) {

@@ -164,8 +164,31 @@ public final class Lossless {
   /** Whether the best one that is fit lacks something that another one has. */
   static boolean isBehind(
       WatchedPrimary primary, DataNode best, List<DataNode> candidates, Circumstances c) {
+    if (KeptWrites.areRanked(primary)) {
+      return !KeptWrites.areTheLast(best);
+    }
     return primary.settings.isLossless()
-        && candidates.stream().anyMatch(other -> other != best && hasMore(other, best, c));
+        && (candidates.stream().anyMatch(other -> other != best && hasMore(other, best, c))
+            || mayLackAForgottenWrite(primary, best, candidates));
+  }
+
+  /**
+   * Whether too few are left if those do not count that have lost their data, and with them perhaps
+   * a write that the best one lacks. The primary may then be the only one who has it.
+   */
+  private static boolean mayLackAForgottenWrite(
+      WatchedPrimary primary, DataNode best, List<DataNode> candidates) {
+    DataNode leading = primary.node();
+    long beginning =
+        leading.history.map(h -> leading.hasLed ? h.forkedAt() - 1 : h.offset()).orElse(0L);
+    long forgetful =
+        candidates.stream()
+            .filter(node -> node.rank.filter(rank -> rank.offset() == 0).isPresent())
+            .filter(node -> best.offset < beginning || !node.recovery.isMadeUpForBy(best.offset))
+            .count();
+    return forgetful > 0
+        && leading.rank.filter(rank -> rank.offset() > 0).isPresent()
+        && candidates.size() - forgetful < needed(primary);
   }
 
   private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {

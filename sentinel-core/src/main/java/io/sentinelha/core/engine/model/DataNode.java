@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Rank;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
@@ -78,6 +79,7 @@ public final class DataNode {
   public long infoAt = Times.NEVER;
   public String infoText = "";
   public Optional<History> history = Optional.empty();
+  public Optional<Rank> rank = Optional.empty();
   public int goodReplicas = -1;
 
   /** Who it said is attached to it. */
@@ -300,22 +302,23 @@ public final class DataNode {
     isInCluster = info.isInCluster();
     keys = info.keys().isPresent() ? info.keys() : keys;
     history = info.history().or(() -> history);
+    rank = info.rank();
     hasBeenItsReplica |= info.primary().isPresent() && followsPrimary();
     hasFollowed |= followsPrimary() && info.linkUp().orElse(false);
   }
 
-  /** One that was promoted or cut off has not asked the primary again: its last word holds. */
+  /** One that was promoted has not asked the primary again: its last word holds. */
   private void takeRefusal(NodeInfo info, long now) {
     if (info.keepsMore() && !keepsMore) {
       keepsMoreSince = now;
       primary.node().wantInfo(); // With what has it come back?
     }
-    boolean isSilent = info.fencedIn() != 0 || info.role().equals(Optional.of(Role.PRIMARY));
+    boolean isSilent = info.role().equals(Optional.of(Role.PRIMARY));
     boolean stillHolds = keepsMore && isSilent && followsPrimary() && info.keys().orElse(0) > 0;
     keepsMore = info.keepsMore() || stillHolds;
   }
 
-  private boolean followsPrimary() {
+  public boolean followsPrimary() {
     return follows.equals(Optional.of(primary.node().address));
   }
 
@@ -367,6 +370,7 @@ public final class DataNode {
     beingPromoted = false;
     refusedPromotion = false;
     hasBeenItsReplica = false;
+    keepsMore = false; // That was about a primary of before.
     goodReplicas = -1;
     wantInfo();
     hello.want();
@@ -420,6 +424,7 @@ public final class DataNode {
     refusesEmpty = archive.flag(refusesEmpty);
     if (archive.form() >= 2) {
       keepsMore = archive.flag(keepsMore);
+      rank = archive.optional(Rank.class, rank);
       keepsMoreSince = archive.number(keepsMoreSince);
       isIncomplete = archive.flag(isIncomplete);
       isLoading = archive.flag(isLoading);

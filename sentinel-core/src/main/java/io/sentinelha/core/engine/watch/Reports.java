@@ -201,7 +201,7 @@ public final class Reports {
 
   /**
    * A replica that follows somebody else for long is pointed at the primary; soon, if whoever
-   * should have done it is dead.
+   * should have done it is dead, or came too early for its fence.
    */
   private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
     Optional<Endpoint> wanted = Optional.of(primary.node().address);
@@ -210,7 +210,9 @@ public final class Reports {
       return;
     }
     long usualWait = primary.settings.failoverTimeoutMillis();
-    long wait = primary.isAbandoned() ? Math.min(usualWait, TURN_MILLIS) : usualWait;
+    long fencedIn = node.cutOff.reported();
+    boolean isLeftOver = fencedIn != 0 && fencedIn < primary.configEpoch.value();
+    long wait = primary.isAbandoned() || isLeftOver ? Math.min(usualWait, TURN_MILLIS) : usualWait;
     boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.followsSince > wait;
     if (isOld && mayMend(ctx, primary, node) && !primary.hasLostToAnother(node)) {
       Repointing.point(ctx, primary, node, primary.node().address);

@@ -47,6 +47,9 @@ public final class Ledger implements Observer {
 
   private record Configuration(String group, long epoch, Endpoint address) {}
 
+  /** For so long a primary that was started listens to its replicas before it confirms writes. */
+  private static final long LISTENING_MILLIS = 2_500;
+
   private final Set<Configuration> configurations = new HashSet<>();
   private final World world;
   private DataServer[] takers = new DataServer[256];
@@ -103,16 +106,29 @@ public final class Ledger implements Observer {
   public void replaced(DataServer node, Dataset before, Discard why) {
     losses.add(new Loss(node, node.isPrimary(), world.scheduler.now(), why, writesOf(before)));
     if (why == Discard.OLD_FILE && node.isPrimary()) {
-      List<DataServer> replicas =
-          world.dataOf(node.group).stream().filter(s -> !s.isPrimary() && s.isAlive()).toList();
-      BitSet unmissed = writesOf(before);
-      unmissed.andNot(writesOf(node.data()));
-      replicas.forEach(replica -> unmissed.andNot(writesOf(replica.data())));
-      missedByNoReplica.or(unmissed);
+      BitSet missing = writesOf(before);
+      missing.andNot(writesOf(node.data()));
+      for (long millis = 0; millis <= LISTENING_MILLIS; millis += LISTENING_MILLIS / 5) {
+        world.scheduler.in(millis, () -> noteWhoCanTell(node, missing));
+      }
     }
   }
 
-  /** Whether a primary came back with a file that lacks it, and its replicas lacked it as well. */
+  private void noteWhoCanTell(DataServer primary, BitSet missing) {
+    BitSet untold = (BitSet) missing.clone();
+    for (DataServer replica : world.dataOf(primary.group)) {
+      boolean isCut =
+          world.network.isCut(replica, primary) || world.network.isCut(primary, replica);
+      if (!replica.isPrimary() && replica.isRunning() && !isCut) {
+        untold.andNot(writesOf(replica.data()));
+      }
+    }
+    if (primary.isPrimary()) {
+      missedByNoReplica.or(untold);
+    }
+  }
+
+  /** Whether a primary came back with a file that lacks it, and no replica could tell it so. */
   boolean isMissedByNoReplica(Lost lost) {
     return missedByNoReplica.get(lost.write());
   }

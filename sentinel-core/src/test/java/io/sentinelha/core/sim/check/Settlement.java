@@ -26,7 +26,8 @@ public final class Settlement {
     for (String group : world.groups()) {
       Optional<String> trouble = trouble(group);
       if (trouble.isPresent()) {
-        return trouble;
+        return trouble.map(
+            text -> text + " " + world.dataOf(group).stream().map(DataServer::describe).toList());
       }
     }
     return Optional.empty();

@@ -22,8 +22,8 @@ public interface WriteRule {
   void check(World world, Ledger ledger);
 
   /**
-   * Replicas had every write before a client heard that it was taken. The promise ends where the
-   * only other copy is on a former primary, and the present one comes back with an old file.
+   * Replicas had every write before a client heard that it was taken. The promise ends where a
+   * primary comes back with an old file while no replica that has the rest can reach it.
    */
   private static void whatIsPromisedIsKept(World world, Ledger ledger) {
     if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {

@@ -85,7 +85,7 @@ public record Plan(
         pick(random, 2, 2, 5, 20, 60),
         pick(random, 3, 5, 5, 30, 150),
         pick(random, 0, 0, 2_000, 20_000),
-        losesADisk(seed) ? List.of() : faults(random));
+        faults(random));
   }
 
   /** In so many worlds, one has somebody who orders switchovers amid all that. */
@@ -95,8 +95,8 @@ public record Plan(
   private static final int SEEDS_PER_PROMISE = 5;
 
   /**
-   * In so many worlds, one makes that promise and has a primary that loses its disk. Nothing else
-   * befalls it, and every replica may be promoted: beyond that the promise does not hold.
+   * In so many worlds, one makes that promise and has a primary that loses its disk amid all that.
+   * Every replica may be promoted there.
    */
   private static final int SEEDS_PER_LOST_DISK = 5 * SEEDS_PER_PROMISE;
 

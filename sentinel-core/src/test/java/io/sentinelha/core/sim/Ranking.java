@@ -1,0 +1,78 @@
+package io.sentinelha.core.sim;
+
+import io.sentinelha.core.engine.Rank;
+import java.util.Optional;
+
+/**
+ * The rank of a bundled server's data. It is on the same disk as they are.
+ *
+ * @see "the server's Ranking"
+ */
+final class Ranking {
+
+  static final Rank LOWEST = new Rank(0, 0, 0);
+
+  private final DataServer me;
+  private Optional<Rank> noted = Optional.of(LOWEST);
+
+  /** The stream in which the rank grows with the offset; empty when it stands still. */
+  private String stream = "";
+
+  Ranking(DataServer me) {
+    this.me = me;
+  }
+
+  Optional<Rank> rank() {
+    return grows() ? noted.map(r -> new Rank(r.epoch(), r.turn(), me.data().offset())) : noted;
+  }
+
+  /** What it was promoted with outranks everything from before its election. */
+  Rank asPrimary() {
+    Rank own = rank().orElse(LOWEST);
+    boolean wasElected = !own.equals(LOWEST) && me.fence.epoch() > own.epoch();
+    return wasElected ? new Rank(me.fence.epoch(), 0, 0) : own;
+  }
+
+  boolean grows() {
+    return stream.equals(me.data().stream());
+  }
+
+  /** The data are about to go on under another name. */
+  void freeze() {
+    noted = rank();
+    stream = "";
+  }
+
+  /** It has started with other data than it had. */
+  void lose(boolean isEmpty) {
+    boolean fits = grows() && noted.filter(r -> r.offset() <= me.data().offset()).isPresent();
+    if (!fits) {
+      noted = isEmpty ? Optional.of(LOWEST) : Optional.empty();
+      stream = "";
+    }
+  }
+
+  /** A primary is about to confirm its first write. */
+  void beginTerm() {
+    Rank last = rank().orElse(LOWEST);
+    boolean wasElected = me.fence.epoch() > last.epoch();
+    long epoch = Math.max(me.fence.epoch(), last.epoch());
+    take(new Rank(epoch, wasElected ? 0 : last.turn() + 1, 0));
+  }
+
+  /** Returns whether it knows the term of its primary now. */
+  boolean learnFrom(DataServer primary) {
+    if (!grows() && primary.ranking.grows() && primary.data().stream().equals(me.data().stream())) {
+      Rank theirs = primary.ranking.noted.orElseThrow();
+      if (me.data().offset() >= theirs.offset()) {
+        take(theirs);
+      }
+    }
+    return grows();
+  }
+
+  private void take(Rank term) {
+    noted = Optional.of(new Rank(term.epoch(), term.turn(), me.data().offset()));
+    stream = me.data().stream();
+  }
+}
