@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.NetUtil;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class MasterDialer implements Dialer {
 
   private static final int CONNECT_MILLIS = 60_000;
+
+  /** TCP asks again after a second, and then ever later. */
+  private static final int URGENT_CONNECT_MILLIS = 1_500;
+
+  /** What the other machine does not take is sent again after 0.2, 0.6, 1.4, 3 and 6.2 seconds. */
+  private static final int URGENT_UNTAKEN_MILLIS = 4_000;
 
   private final IoEventLoopGroup group;
   private final EventLoop loop;
@@ -100,7 +107,9 @@ public final class MasterDialer implements Dialer {
             .group(group)
             .channelFactory(EventLoops.connector(group))
             .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+            .option(
+                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                route.isUrgent() ? URGENT_CONNECT_MILLIS : CONNECT_MILLIS)
             .handler(
                 new ChannelInitializer<>() {
                   @Override
@@ -112,6 +121,9 @@ public final class MasterDialer implements Dialer {
                     channel.pipeline().addLast(connection);
                   }
                 });
+    if (route.isUrgent() && EventLoops.usesEpoll(group)) {
+      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, URGENT_UNTAKEN_MILLIS);
+    }
     if (!route.source().isEmpty()) {
       InetAddress source = NetUtil.createInetAddressFromIpAddressString(route.source());
       if (source == null) {

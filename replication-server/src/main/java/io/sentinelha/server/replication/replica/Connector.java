@@ -45,7 +45,8 @@ final class Connector {
             master.host(),
             master.port(),
             parts.settings().tls.value(),
-            parts.settings().sourceAddress.value());
+            parts.settings().sourceAddress.value(),
+            parts.settings().syncReplicas.value() > 0);
     next.open(means.dial(route, next));
     return next;
   }

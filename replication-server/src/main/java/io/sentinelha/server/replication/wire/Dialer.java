@@ -9,8 +9,10 @@ public interface Dialer {
    *
    * @param host name or address
    * @param source the IP address to connect from; empty for the system's choice
+   * @param isUrgent whether a machine that was silent must be found within two seconds of its
+   *     return, sooner than TCP would try again
    */
-  record Route(String host, int port, boolean tls, String source) {}
+  record Route(String host, int port, boolean tls, String source, boolean isUrgent) {}
 
   /** Is told what comes of a connection, on the engine's thread, never from within a call of it. */
   interface Receiver {

@@ -1,0 +1,37 @@
+package io.sentinelha.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A master that comes back confirms nothing for 2.5 seconds, and must be found in that time. */
+final class SilentMasterTest {
+
+  @TempDir private Path folder;
+
+  /** A listener whose queue is full answers nothing, like a machine without power. */
+  @Test
+  void anAttemptToConnectIsGivenUpLongBeforeTheTimeoutOfReplication() throws Exception {
+    InetAddress local = InetAddress.getLoopbackAddress();
+    try (ServerSocket silent = new ServerSocket(0, 1, local);
+        Socket first = new Socket(local, silent.getLocalPort());
+        Socket second = new Socket(local, silent.getLocalPort());
+        Node replica = Node.ours(folder, "--sync-replicas", "1", "--repl-timeout", "600")) {
+      assertThat(List.of(first, second)).allMatch(Socket::isConnected);
+      replica.follow(silent.getLocalPort());
+      Node.until(() -> replica.line("ROLE").contains("\r\nconnecting\r\n"));
+
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(() -> replica.line("ROLE").contains("\r\nconnect\r\n"));
+    }
+  }
+}
