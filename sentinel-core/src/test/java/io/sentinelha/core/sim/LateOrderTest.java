@@ -1,6 +1,5 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
@@ -72,13 +71,15 @@ final class LateOrderTest {
 
   @Test
   void aFenceOfAnEpochThatNobodyRemembersIsOutbidAtOnce() {
-    astray.fence.obey(new Request.FenceReplica(500, true));
+    World patient = World.of(7, 3, 2, SETTINGS.withFailoverTimeoutMillis(180_000));
+    patient.until("everybody knows everybody", patient::isAcquainted, 15_000);
+    DataServer fenced = patient.data(3);
+    fenced.follow(Optional.of(patient.data(2).address));
+    fenced.fence.obey(new Request.FenceReplica(500, true));
 
-    world.until(
-        "it follows the primary",
-        () -> astray.isLinked() && astray.follows().equals(Optional.of(first.address)),
-        30_000);
+    patient.until("it follows somebody", fenced::isLinked, 40_000);
 
-    assertThat(world.supervisor(1).addressOf(PRIMARY)).contains(first.address);
+    assertThat(fenced.follows()).contains(patient.data(1).address);
+    assertThat(patient.data(1).isPrimary()).isTrue();
   }
 }

@@ -123,11 +123,16 @@ final class SimulationTest {
     assertThat(SeedRun.of(7_078_097).rule()).isEmpty();
   }
 
+  @Test
+  void aRefusalOfLongAgoDoesNotCountAgainstAPrimaryThatIsPromotedAgain() {
+    assertThat(SeedRun.of(100_007_722).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
     "1, f088f60f022e99db",
-    "2, 8edf6be46005a472",
+    "2, b826fc165b81c8e9",
     "3, a24df15c4dbda3d7",
     "4, 88fede7e5d44fa91",
     "5, 14ed3efc130e215e",
