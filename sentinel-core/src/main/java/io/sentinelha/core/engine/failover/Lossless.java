@@ -129,7 +129,10 @@ public final class Lossless {
     return leading
         .comeback
         .beforeLoss(primary)
-        .or(() -> LastReport.of(leading).filter(any -> leading.hasLed && leading.link.isRefused()));
+        .or(
+            () ->
+                LastReport.of(leading)
+                    .filter(any -> leading.hasLed && leading.link.isRefusedAgain()));
   }
 
   /**

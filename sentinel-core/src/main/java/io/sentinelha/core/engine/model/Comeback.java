@@ -43,7 +43,7 @@ public final class Comeback {
             .anyMatch(r -> r.history.map(History::id).equals(stream) && r.keys.orElse(0) > 0)) {
       history = before.history;
       keys = before.keys.orElse(0);
-      reportedAt = before.infoAt;
+      reportedAt = before.infoMadeSince;
       attached = before.attached;
     }
   }

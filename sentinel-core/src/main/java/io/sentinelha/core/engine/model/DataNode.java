@@ -60,6 +60,9 @@ public final class DataNode {
   private long infoSentAt = Times.NEVER;
   private boolean infoInFlight;
 
+  /** When the oldest question was put that is open, or was answered last. */
+  private long firstOpenInfoAt = Times.NEVER;
+
   /** Questions that are open still and were put before the last one. */
   private int earlierInfos;
 
@@ -77,6 +80,10 @@ public final class DataNode {
   public boolean returnedInRole;
 
   public long infoAt = Times.NEVER;
+
+  /** The last report was made at this moment or later; it may have been long on its way. */
+  long infoMadeSince = Times.NEVER;
+
   public String infoText = "";
   public Optional<History> history = Optional.empty();
   public Optional<Rank> rank = Optional.empty();
@@ -211,6 +218,7 @@ public final class DataNode {
     if (infoInFlight && !ctx.release.isFirst()) {
       earlierInfos++;
     }
+    firstOpenInfoAt = infoInFlight ? firstOpenInfoAt : ctx.now;
     infoInFlight = true;
     infoSentAt = ctx.now;
     link.send(ctx, new Request.Info(), settings.renamedCommands());
@@ -268,6 +276,7 @@ public final class DataNode {
     cutOff.reportCame();
     comeback.reported(this, now);
     infoAt = now;
+    infoMadeSince = firstOpenInfoAt;
     infoText = info.text();
   }
 
@@ -424,6 +433,8 @@ public final class DataNode {
     refusesEmpty = archive.flag(refusesEmpty);
     if (archive.form() >= 2) {
       keepsMore = archive.flag(keepsMore);
+      firstOpenInfoAt = archive.number(firstOpenInfoAt);
+      infoMadeSince = archive.number(infoMadeSince);
       rank = archive.optional(Rank.class, rank);
       keepsMoreSince = archive.number(keepsMoreSince);
       isIncomplete = archive.flag(isIncomplete);

@@ -8,13 +8,13 @@ import java.util.Optional;
 /**
  * What a primary said last.
  *
- * @param at when that was heard
+ * @param at when it was asked
  * @param attached its replicas then
  */
 public record LastReport(History history, long at, List<Endpoint> attached) {
 
   /** Empty if it has not told its history. */
   public static Optional<LastReport> of(DataNode node) {
-    return node.history.map(history -> new LastReport(history, node.infoAt, node.attached));
+    return node.history.map(history -> new LastReport(history, node.infoMadeSince, node.attached));
   }
 }
