@@ -187,11 +187,16 @@ public final class Lossless {
     long forgetful =
         candidates.stream()
             .filter(node -> node.rank.filter(rank -> rank.offset() == 0).isPresent())
-            .filter(node -> best.offset < beginning || !node.recovery.isMadeUpForBy(best.offset))
+            .filter(node -> best.offset < beginning || mayHaveHadMore(node, best))
             .count();
     return forgetful > 0
         && leading.rank.filter(rank -> rank.offset() > 0).isPresent()
         && candidates.size() - forgetful < needed(primary);
+  }
+
+  private static boolean mayHaveHadMore(DataNode restarted, DataNode best) {
+    return (restarted.hasFollowed || restarted.primary.node().attached.contains(restarted.address))
+        && !restarted.recovery.isMadeUpForBy(best.offset);
   }
 
   private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
