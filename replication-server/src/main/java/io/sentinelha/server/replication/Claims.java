@@ -83,12 +83,13 @@ final class Claims {
     int colon = text.lastIndexOf(':');
     Rank rank = Rank.parse(text.substring(colon + 1));
     Claim claim = colon < 0 ? null : read(text.substring(0, colon));
-    if (claim != null
-        && rank != null
-        && synced.isUnproven()
-        && rank.compareTo(began) > 0
-        && !claim.id.equalsIgnoreCase(history.id())
-        && !history.has(claim.id, claim.offset)) {
+    if (claim == null || rank == null || !synced.isUnproven() || rank.compareTo(began) <= 0) {
+      return;
+    }
+    if (history.has(claim.id, claim.offset)) {
+      ranking.raiseTo(rank); // Its own may be lost, as when only the dump was moved here.
+      began = rank;
+    } else if (!claim.id.equalsIgnoreCase(history.id())) {
       throw outdated(replica);
     }
   }

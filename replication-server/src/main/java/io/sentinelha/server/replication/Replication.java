@@ -29,6 +29,7 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import io.sentinelha.server.replication.wire.Dialer;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Replication, both ways, as a family of commands. Registers before {@link Persistence}. */
@@ -98,10 +99,11 @@ public final class Replication implements CommandFamily {
         .set(true);
     upstream.register(registry);
     Continuity continuity = new Continuity(all, settings, synced, claims);
+    Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
     registry
         .beforeStart(() -> continuity.register(persistence))
         .onRole(isReplica -> claims.forget())
-        .endOfTurn(new Terms(engine, ownParts, synced, upstream.fencing()::epoch)::endOfTurn);
+        .endOfTurn(new Terms(engine, ownParts, synced, term)::endOfTurn);
     registerWaits(registry, all, acks, synced);
   }
 

@@ -223,6 +223,19 @@ final class LostWritesTest {
   }
 
   @Test
+  void aMasterThatHasAllDataButNoRankLearnsItFromAReplica() throws Exception {
+    restart("one");
+    Node.until(() -> master.line("SET k w").equals("+OK\r\n"));
+    assertThat(master.info("replication_rank")).startsWith("0.2.");
+    Files.delete(folder.resolve("one/replication.rank"));
+
+    restart("one");
+
+    Node.until(() -> master.line("SET k x").equals("+OK\r\n"));
+    assertThat(replica.info("replication_rank")).startsWith("0.3.");
+  }
+
+  @Test
   void aReplicaThatHasMoreIsWaitedForUntilSomebodyGivesItUp() throws Exception {
     String keeper = "127.0.0.1:" + replica.port();
     restart("empty");

@@ -102,6 +102,19 @@ final class RankTest {
     assertThat(rankOf(replica)).isEqualTo(Rank.LOWEST);
   }
 
+  @Test
+  void anElectionIsVoidWithoutTheDataThatItWasFor() throws Exception {
+    replica.line("REPLICATION FENCE 7");
+    replica.line("REPLICAOF NO ONE");
+    restartReplica("--appendonly", "no", "--dbfilename", "none.rdb");
+    try (Node third = Node.ours(folder.resolve("third"))) {
+      third.follow(replica);
+      assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
+
+      assertThat(third.info("replication_rank")).startsWith("0.1.");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

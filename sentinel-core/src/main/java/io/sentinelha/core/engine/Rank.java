@@ -34,6 +34,10 @@ public record Rank(long epoch, long turn, long offset) implements Comparable<Ran
         : Optional.empty();
   }
 
+  public boolean isOfTheTermOf(Rank other) {
+    return epoch == other.epoch && turn == other.turn;
+  }
+
   @Override
   public int compareTo(Rank other) {
     return ORDER.compare(this, other);

@@ -52,12 +52,21 @@ final class Ranking {
     }
   }
 
+  /** It has all the data of a replica, so its own rank is no lower. */
+  void raiseTo(Rank theirs) {
+    if (!grows() && theirs.compareTo(noted.orElse(LOWEST)) > 0) {
+      noted = Optional.of(theirs);
+    }
+  }
+
   /** A primary is about to confirm its first write. */
   void beginTerm() {
     Rank last = rank().orElse(LOWEST);
-    boolean wasElected = me.fence.epoch() > last.epoch();
-    long epoch = Math.max(me.fence.epoch(), last.epoch());
-    take(new Rank(epoch, wasElected ? 0 : last.turn() + 1, 0));
+    long fencedIn = me.trust.wasPromoted() || !last.equals(LOWEST) ? me.fence.epoch() : 0;
+    take(
+        fencedIn > last.epoch()
+            ? new Rank(fencedIn, 0, 0)
+            : new Rank(last.epoch(), last.turn() + 1, 0));
   }
 
   /** Returns whether it knows the term of its primary now. */

@@ -97,11 +97,15 @@ final class Trust {
   /** The same by the replica's rank. */
   boolean isOutrankedBy(DataServer replica) {
     Dataset held = replica.data();
-    boolean lacks =
-        isUnproven()
-            && !held.isEmpty()
-            && me.data().history().heldOf(held.stream()) < held.offset()
-            && replica.ranking.rank().orElse(Ranking.LOWEST).compareTo(began) > 0;
+    Rank theirs = replica.ranking.rank().orElse(Ranking.LOWEST);
+    if (!isUnproven() || held.isEmpty() || theirs.compareTo(began) <= 0) {
+      return false;
+    }
+    boolean lacks = me.data().history().heldOf(held.stream()) < held.offset();
+    if (!lacks) {
+      me.ranking.raiseTo(theirs);
+      began = theirs;
+    }
     return admits(replica, lacks);
   }
 

@@ -2,7 +2,7 @@ package io.sentinelha.server.replication.master;
 
 import io.sentinelha.server.engine.Engine;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Tells replicas the term of this master, in the stream, before anything that they acknowledge is
@@ -14,13 +14,16 @@ public final class Terms {
   private final Engine engine;
   private final OwnParts parts;
   private final SyncedWrites synced;
-  private final LongSupplier fencedIn;
+  private final Supplier<String> term;
 
-  public Terms(Engine engine, OwnParts parts, SyncedWrites synced, LongSupplier fencedIn) {
+  /**
+   * @param term begins a term unless there is one, and names it
+   */
+  public Terms(Engine engine, OwnParts parts, SyncedWrites synced, Supplier<String> term) {
     this.engine = engine;
     this.parts = parts;
     this.synced = synced;
-    this.fencedIn = fencedIn;
+    this.term = term;
   }
 
   /** At the end of a turn. In a pause nothing goes into the stream, so that offsets stand still. */
@@ -31,7 +34,7 @@ public final class Terms {
     List<Replica> online = parts.replicas().connected().stream().filter(Terms::confirms).toList();
     if (online.size() >= parts.settings().syncReplicas.value()) {
       long before = parts.history().offset();
-      parts.own().askForAcks(parts.ranking().term(fencedIn.getAsLong()));
+      parts.own().askForAcks(term.get());
       online.forEach(replica -> replica.knowsTermAt = Math.min(replica.knowsTermAt, before + 1));
       parts.own().askForAcks(); // An answer tells the offset before its question.
     }

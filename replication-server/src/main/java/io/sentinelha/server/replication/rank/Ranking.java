@@ -84,16 +84,28 @@ public final class Ranking {
     }
   }
 
+  /** We have all the data of a server of this rank, so ours is no lower. */
+  public void raiseTo(Rank theirs) {
+    if (!isInTerm() && theirs.compareTo(Objects.requireNonNullElse(rank(), Rank.LOWEST)) > 0) {
+      note(theirs, null);
+    }
+  }
+
   /** Somebody has said that our data may go. */
   public void giveUp() {
     note(Rank.LOWEST, null);
   }
 
-  /** As a master: begins a term unless it has one, and returns what to tell replicas of it. */
-  public String term(long fencedIn) {
+  /**
+   * As a master: begins a term unless it has one, and returns what to tell replicas of it.
+   *
+   * @param wasPromoted whether this process was; an earlier one's election is void without its data
+   */
+  public String term(long fencedIn, boolean wasPromoted) {
     if (!isInTerm()) {
       Rank last = Objects.requireNonNullElse(rank(), Rank.LOWEST);
-      note(last.next(fencedIn, history.offset()), history.id());
+      boolean isElected = wasPromoted || !last.equals(Rank.LOWEST);
+      note(last.next(isElected ? fencedIn : 0, history.offset()), history.id());
     }
     return String.valueOf(notes.rank()) + SEPARATOR + history.id();
   }

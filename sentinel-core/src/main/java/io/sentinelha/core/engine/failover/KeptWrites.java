@@ -36,21 +36,30 @@ final class KeptWrites {
     return primary.settings.isLossless()
         && (primary.replicas().stream()
                 .anyMatch(r -> r.followsPrimary() && (r.keepsMore || r.refusesEmpty))
+            || primary.node().keepsMore
             || primary.node().comeback.lost(primary).isPresent())
         && rivals(primary).allMatch(node -> node.rank.isPresent())
         && rivals(primary).anyMatch(node -> node.rank.filter(r -> r.offset() > 0).isPresent());
   }
 
-  /** Not those that have gone on with what the primary came back with. */
+  /** The primary itself is one if somebody has made it a replica of a node that has less. */
   private static Stream<DataNode> rivals(WatchedPrimary primary) {
-    return primary.replicas().stream()
-        .filter(node -> !node.isDown() && !node.isAliasOf(primary.node()))
-        .filter(
-            node ->
-                primary.replicas().stream()
-                    .filter(keeper -> keeper.keepsMore)
-                    .noneMatch(
-                        keeper -> node.history.filter(h -> isRefused(h.id(), keeper)).isPresent()));
+    DataNode leading = primary.node();
+    return Stream.concat(
+        Stream.of(leading).filter(node -> node.keepsMore),
+        primary.replicas().stream()
+            .filter(node -> !node.isDown() && !node.isAliasOf(leading))
+            .filter(node -> primary.replicas().stream().noneMatch(k -> wentAstray(node, k))));
+  }
+
+  /** Whether its rank is of a term that the primary began with less, and without an election. */
+  private static boolean wentAstray(DataNode node, DataNode keeper) {
+    return keeper.keepsMore
+        && node.history.filter(h -> isRefused(h.id(), keeper)).isPresent()
+        && node.rank
+            .filter(own -> own.epoch() <= keeper.rank.map(Rank::epoch).orElse(0L))
+            .flatMap(own -> node.primary.node().rank.filter(own::isOfTheTermOf))
+            .isPresent();
   }
 
   /**

@@ -128,6 +128,16 @@ final class SimulationTest {
     assertThat(SeedRun.of(100_007_722).rule()).isEmpty();
   }
 
+  /**
+   * A leader that has missed two failovers and still knows of a refusal; a primary whose file is
+   * complete, but has no rank; a late order that makes the primary follow its predecessor.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {40_043_147, 40_050_872, 40_143_542})
+  void ranksDecideWhereARefusalMisleads(long seed) {
+    assertThat(SeedRun.of(seed).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
