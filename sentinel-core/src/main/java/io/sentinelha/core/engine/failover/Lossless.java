@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.LastReport;
@@ -96,7 +95,7 @@ public final class Lossless {
   }
 
   /** How many must be cut off: all but k−1 of those that may have confirmed writes. */
-  private static long needed(WatchedPrimary primary) {
+  static long needed(WatchedPrimary primary) {
     int confirming = primary.settings.enforcedGuard().syncReplicas();
     long mayHave =
         primary.replicas().stream()
@@ -162,100 +161,6 @@ public final class Lossless {
     return !primary.settings.isLossless() || safe.size() < needed(primary)
         ? List.copyOf(primary.replicas())
         : safe;
-  }
-
-  /** Whether the best one that is fit lacks something that another one has. */
-  static boolean isBehind(
-      WatchedPrimary primary, DataNode best, List<DataNode> candidates, Circumstances c) {
-    if (KeptWrites.areRanked(primary)) {
-      return !KeptWrites.areTheLast(best);
-    }
-    return primary.settings.isLossless()
-        && (candidates.stream().anyMatch(other -> other != best && hasMore(other, best, c))
-            || mayLackAForgottenWrite(primary, best, candidates));
-  }
-
-  /**
-   * Whether too few are left if those do not count that have lost their data, and with them perhaps
-   * a write that the best one lacks. The primary may then be the only one who has it.
-   */
-  private static boolean mayLackAForgottenWrite(
-      WatchedPrimary primary, DataNode best, List<DataNode> candidates) {
-    DataNode leading = primary.node();
-    long beginning =
-        leading.history.map(h -> leading.hasLed ? h.forkedAt() - 1 : h.offset()).orElse(0L);
-    long forgetful =
-        candidates.stream()
-            .filter(node -> node.rank.filter(rank -> rank.offset() == 0).isPresent())
-            .filter(node -> best.offset < beginning || mayHaveHadMore(node, best))
-            .count();
-    return forgetful > 0
-        && leading.rank.filter(rank -> rank.offset() > 0).isPresent()
-        && candidates.size() - forgetful < needed(primary);
-  }
-
-  private static boolean mayHaveHadMore(DataNode restarted, DataNode best) {
-    return (restarted.hasFollowed || restarted.primary.node().attached.contains(restarted.address))
-        && !restarted.recovery.isMadeUpForBy(best.offset);
-  }
-
-  private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
-    int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
-    return doubt < 0
-        || (doubt == 0 && other.offset > best.offset)
-        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayBeNewer(other, best, c))
-        || (doubt > 0 && !KeptWrites.areTheLast(best) && mayHaveKeptANewerStream(other, best, c))
-        || hasMoreFromBefore(other, best, c);
-  }
-
-  /**
-   * Whether the best one has not even all that the primary began with, and another one has more of
-   * that, as the primary before it does.
-   */
-  private static boolean hasMoreFromBefore(DataNode other, DataNode best, Circumstances c) {
-    if (ReplicaSelection.kinship(best, c).filter(k -> k != History.Kinship.FOREIGN).isEmpty()) {
-      return false;
-    }
-    History known = c.lineage().orElseThrow();
-    long held = other.history.map(h -> h.heldOf(known.previousId())).orElse(0L);
-    return Math.min(held, known.heldOf(known.previousId())) > best.offset;
-  }
-
-  /**
-   * Whether a replica's stream may be one that the primary began in restarts that were not seen
-   * here.
-   */
-  private static boolean mayBeNewer(DataNode other, DataNode best, Circumstances c) {
-    boolean isUnexplained =
-        ReplicaSelection.isLinkedLately(other)
-            && ReplicaSelection.kinship(other, c).equals(Optional.of(History.Kinship.FOREIGN))
-            && other.primary.node().comeback.lost(other.primary).isEmpty();
-    if (!isUnexplained) {
-      return false;
-    }
-    History theirs = other.history.orElseThrow();
-    History known = c.lineage().orElseThrow();
-    return !theirs.id().equals(known.previousId())
-        && (theirs.forkedAt() < 0
-            ? other.offset > best.offset
-            : theirs.forkedAt() >= known.forkedAt());
-  }
-
-  /**
-   * Whether a replica that was restarted is further than the best one, in a stream that is not an
-   * earlier one of that: offsets go on through the primary's restarts, and it may have been the
-   * only one to follow the last.
-   */
-  private static boolean mayHaveKeptANewerStream(DataNode other, DataNode best, Circumstances c) {
-    boolean isOfThePrimary =
-        ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.SAME));
-    return other.reportedRole == Role.REPLICA
-        && !(isOfThePrimary && FormerPrimary.isLeftBehindBy(other, best))
-        && ReplicaSelection.wasNeverSynced(other)
-        && other.follows.equals(Optional.of(other.primary.node().address))
-        && other.offset > best.offset
-        && !other.history.map(History::id).equals(best.history.map(History::previousId))
-        && other.primary.node().comeback.lost(other.primary).isEmpty();
   }
 
   /**

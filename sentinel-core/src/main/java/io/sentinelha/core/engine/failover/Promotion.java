@@ -60,7 +60,7 @@ public final class Promotion {
     Optional<DataNode> target = Switchover.target(ctx, primary);
     List<DataNode> candidates = Lossless.candidates(primary, selecting);
     if (target.isPresent()
-        && Lossless.isBehind(primary, target.get(), candidates, Situation.of(ctx, primary))) {
+        && Shortfall.isBehind(primary, target.get(), candidates, Situation.of(ctx, primary))) {
       abort(
           ctx,
           primary,
@@ -118,7 +118,7 @@ public final class Promotion {
     boolean isBehind =
         choice
             .best()
-            .filter(best -> Lossless.isBehind(primary, best, candidates, circumstances))
+            .filter(best -> Shortfall.isBehind(primary, best, candidates, circumstances))
             .isPresent();
     if (isBehind && CatchUp.run(ctx, primary, selecting, circumstances, agenda)) {
       return;
