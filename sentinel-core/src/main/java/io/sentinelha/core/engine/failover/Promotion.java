@@ -129,7 +129,7 @@ public final class Promotion {
           ctx,
           primary,
           "-failover-abort-unsafe",
-          "a replica that cannot be promoted has writes that the others lack"
+          Shortfall.reason(primary, choice.best().orElseThrow(), candidates)
               + (CatchUp.wasTried(primary, selecting)
                   ? " and could not fetch: see their logs"
                   : ""));

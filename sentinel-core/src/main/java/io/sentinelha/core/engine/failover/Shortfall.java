@@ -24,6 +24,13 @@ final class Shortfall {
             || mayLackAForgottenWrite(primary, best, candidates));
   }
 
+  /** What keeps the best one from being promoted, if it {@link #isBehind}. */
+  static String reason(WatchedPrimary primary, DataNode best, List<DataNode> candidates) {
+    return !KeptWrites.areRanked(primary) && mayLackAForgottenWrite(primary, best, candidates)
+        ? "a replica has lost its data, and with them perhaps writes that the others lack"
+        : "a replica that cannot be promoted has writes that the others lack";
+  }
+
   /**
    * Whether too few are left if those do not count that have lost their data, and with them perhaps
    * a write that the best one lacks. The primary may then be the only one who has it.
