@@ -1,20 +1,24 @@
 package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Cli;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The primary of a lossless group dies, and its successor hangs before the first is back. */
+/** The primary of a lossless group dies, and something else fails before all is well again. */
 final class SecondFailureTest {
 
   @TempDir private Path folder;
@@ -22,15 +26,8 @@ final class SecondFailureTest {
   @Test
   void theFirstPrimaryIsCutOffWhenItReturnsAndTheLastReplicaTakesOver()
       throws IOException, InterruptedException {
-    List<List<String>> servers =
-        DataServers.BUNDLED.commands(
-            "--appendonly", "yes", "--sync-replicas", "1", "--enable-debug-command", "yes");
-    try (ProcessGroup group = ProcessGroup.start(Product.group(2_000, servers), folder)) {
-      for (ServerProcess supervisor : group.supervisors()) {
-        try (RespClient client = group.connect(supervisor)) {
-          client.call("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
-        }
-      }
+    try (ProcessGroup group = start()) {
+      makeLossless(group);
       ServerProcess first = group.primary();
       write(group, "first");
       first.kill();
@@ -51,6 +48,72 @@ final class SecondFailureTest {
       assertThat(Bundled.keys(group, third)).isEqualTo(3);
       second.resume();
       Bundled.awaitSameData(group);
+    }
+  }
+
+  @Test
+  void aPrimaryThatLostItsDiskWaitsForTheReplicaThatToldItSoAndStatusSaysThat() throws Exception {
+    try (ProcessGroup group = start()) {
+      makeLossless(group);
+      write(group, "first");
+      ServerProcess first = group.primary();
+      Path files = folderOf(group, first).resolve("appendonlydir");
+      List<ServerProcess> replicas = group.servers().stream().filter(s -> s != first).toList();
+      Bundled.awaitSameData(group);
+      for (ServerProcess supervisor : group.supervisors()) {
+        supervisor.pause(); // Nobody is promoted before all are dead.
+      }
+      for (ServerProcess server : group.servers()) {
+        server.kill();
+      }
+      Files.move(files, folder.resolve("lost"));
+      first.restart();
+      replicas.get(0).restart();
+      Await.until(
+          "the primary has heard of it",
+          Bundled.PATIENCE_MILLIS,
+          () -> Bundled.replication(group, first.port).containsKey("master_awaits_replicas"));
+      replicas.get(0).kill();
+      for (ServerProcess supervisor : group.supervisors()) {
+        supervisor.kill();
+        supervisor.restart();
+      }
+
+      String port = Integer.toString(group.supervisors().get(0).port);
+      await()
+          .atMost(Duration.ofMillis(Bundled.PATIENCE_MILLIS))
+          .untilAsserted(
+              () ->
+                  assertThat(Cli.run(folder, "status", "-p", port).toString())
+                      .contains("confirms no write", "127.0.0.1:" + replicas.get(0).port + " had"));
+
+      for (ServerProcess replica : replicas) {
+        replica.restart();
+      }
+      int heir = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
+      write(group, "second");
+      assertThat(Bundled.keys(group, heir)).isEqualTo(2);
+    }
+  }
+
+  private ProcessGroup start() throws IOException {
+    List<List<String>> servers =
+        DataServers.BUNDLED.commands(
+            "--appendonly", "yes", "--sync-replicas", "1", "--enable-debug-command", "yes");
+    return ProcessGroup.start(Product.group(2_000, servers), folder);
+  }
+
+  private static void makeLossless(ProcessGroup group) throws IOException {
+    for (ServerProcess supervisor : group.supervisors()) {
+      try (RespClient client = group.connect(supervisor)) {
+        client.call("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
+      }
+    }
+  }
+
+  private static Path folderOf(ProcessGroup group, ServerProcess server) throws IOException {
+    try (RespClient client = group.serverAt(server.port)) {
+      return Path.of(RespClient.toMap(client.call("CONFIG", "GET", "dir")).get("dir"));
     }
   }
 

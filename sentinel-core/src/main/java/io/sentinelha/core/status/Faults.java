@@ -24,6 +24,8 @@ final class Faults {
   /** A failover that works takes a fraction of this. */
   private static final long OVERDUE_MILLIS = 5_000;
 
+  private static final String AWAITS = "master_awaits_replicas:";
+
   private static final Set<Account.What> ENDS_OF_OWN_ATTEMPT =
       Set.of(Account.What.ABORTED, Account.What.LOST, Account.What.VOTED);
 
@@ -58,6 +60,7 @@ final class Faults {
     } else if (primary.node().isDown()) {
       found.add(outage().from(primary.node().downSince()));
     } else {
+      awaited().ifPresent(found::add);
       obstacle()
           .ifPresent(
               o ->
@@ -77,6 +80,25 @@ final class Faults {
                 "bring a replica back, or lower min-replicas-to-write and write-safety with 'sentinel set'"));
       }
     }
+  }
+
+  /** The supervisors may never have met those replicas, so only the master can tell. */
+  private Optional<Finding> awaited() {
+    return primary
+        .node()
+        .infoText()
+        .lines()
+        .filter(line -> line.startsWith(AWAITS))
+        .findFirst()
+        .map(
+            line ->
+                Finding.critical(
+                    "writes-lost",
+                    "the master confirms no write: it came back without data that "
+                        + line.substring(AWAITS.length())
+                        + " had",
+                    "bring that replica back; if it is not listed here, say REPLICAOF NO ONE there and"
+                        + " watch it instead. REPLICAOF NO ONE on the master gives those data up"));
   }
 
   private boolean isReplaced() {
