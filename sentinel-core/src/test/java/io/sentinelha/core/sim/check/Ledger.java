@@ -58,6 +58,10 @@ public final class Ledger implements Observer {
   private final List<Turn> turns = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
   private final BitSet missedByNoReplica = new BitSet();
+
+  /** Primaries that go on from a file of which nobody told them that it is old. */
+  private final Set<DataServer> unwarned = new HashSet<>();
+
   private int acknowledged;
 
   public Ledger(World world) {
@@ -72,6 +76,9 @@ public final class Ledger implements Observer {
       takenAt = Arrays.copyOf(takenAt, size);
       known = Arrays.copyOf(known, size);
     }
+    if (unwarned.contains(by)) {
+      missedByNoReplica.set(write);
+    }
     takers[write] = by;
     takenAt[write] = world.scheduler.now();
   }
@@ -84,6 +91,7 @@ public final class Ledger implements Observer {
 
   @Override
   public void promoted(DataServer node) {
+    unwarned.remove(node);
     add(node, node.strays());
   }
 
@@ -123,12 +131,16 @@ public final class Ledger implements Observer {
         untold.andNot(writesOf(replica.data()));
       }
     }
-    if (primary.isPrimary()) {
+    if (primary.isPrimary() && !untold.isEmpty()) {
       missedByNoReplica.or(untold);
+      unwarned.add(primary);
     }
   }
 
-  /** Whether a primary came back with a file that lacks it, and no replica could tell it so. */
+  /**
+   * Whether a primary came back with an old file and no replica could tell it so: either what the
+   * file lacks is lost then, or what is written after it.
+   */
   boolean isMissedByNoReplica(Lost lost) {
     return missedByNoReplica.get(lost.write());
   }
