@@ -34,6 +34,10 @@ final class Claims {
   private final Ranking ranking;
   private final SyncedWrites synced;
   private Rank began = Rank.LOWEST;
+
+  /** Offsets go on through all histories, so who has more is beyond this one. */
+  private long beganAt;
+
   private boolean hasWarned;
 
   Claims(Engine engine, History history, Ranking ranking, SyncedWrites synced) {
@@ -46,6 +50,7 @@ final class Claims {
   /** The data have been loaded. */
   void start(long fencedIn) {
     began = ranking.asMaster(fencedIn);
+    beganAt = ranking.rank() == null ? history.offset() : began.offset();
     if (!synced.isUnproven()) {
       forget();
     } else if (!ranking.awaited().isEmpty()) {
@@ -83,13 +88,13 @@ final class Claims {
     int colon = text.lastIndexOf(':');
     Rank rank = Rank.parse(text.substring(colon + 1));
     Claim claim = colon < 0 ? null : read(text.substring(0, colon));
-    if (claim == null || rank == null || !synced.isUnproven() || rank.compareTo(began) <= 0) {
+    if (claim == null || rank == null || !synced.isUnproven() || !rank.isAbove(began)) {
       return;
     }
     if (history.has(claim.id, claim.offset)) {
       ranking.raiseTo(rank); // Its own may be lost, as when only the dump was moved here.
       began = rank;
-    } else if (!claim.id.equalsIgnoreCase(history.id())) {
+    } else if (!claim.id.equalsIgnoreCase(history.id()) && claim.offset > beganAt) {
       throw outdated(replica);
     }
   }

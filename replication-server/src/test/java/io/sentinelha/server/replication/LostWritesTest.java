@@ -182,11 +182,11 @@ final class LostWritesTest {
 
   @Test
   void whatAReplicaMerelyHoldsCountsForNothingOnceAWriteIsConfirmed() throws Exception {
-    assertThat(master.line("REPLCONF holds other:5:9.0.5")).isEqualTo("+OK\r\n");
+    assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).isEqualTo("+OK\r\n");
     replica.close();
     restart("empty");
     Node.until(() -> master.info("loading").equals("0"));
-    assertThat(master.line("REPLCONF holds other:5:9.0.5")).startsWith("-LOSTWRITES");
+    assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).startsWith("-LOSTWRITES");
   }
 
   /** What it wrote in between has raised its offset, and is in its file. */
@@ -226,13 +226,30 @@ final class LostWritesTest {
   void aMasterThatHasAllDataButNoRankLearnsItFromAReplica() throws Exception {
     restart("one");
     Node.until(() -> master.line("SET k w").equals("+OK\r\n"));
-    assertThat(master.info("replication_rank")).startsWith("0.2.");
+    assertThat(master.info("replication_rank")).contains("/0.2.");
     Files.delete(folder.resolve("one/replication.rank"));
 
     restart("one");
 
     Node.until(() -> master.line("SET k x").equals("+OK\r\n"));
-    assertThat(replica.info("replication_rank")).startsWith("0.3.");
+    assertThat(replica.info("replication_rank")).contains("/0.3.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "own, 99999, -LOSTWRITES",
+    "own, 1, +OK", // Its rank is from before a time without sync-replicas.
+    "1, 99999, +OK" // That of another group, or of one that was built anew since.
+  })
+  void aHigherRankCountsInTheSameEraAndBeyondTheMastersOffset(String era, long offset, String reply)
+      throws Exception {
+    String its = era.equals("own") ? master.info("replication_rank").split("/", 2)[0] : era;
+    replica.close();
+    restart("one");
+    Node.until(() -> master.info("loading").equals("0"));
+
+    String claim = "other:" + offset + ":" + its + "/9.0." + offset;
+    assertThat(master.line("REPLCONF holds " + claim)).startsWith(reply);
   }
 
   @Test

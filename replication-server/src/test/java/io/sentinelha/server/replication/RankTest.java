@@ -66,7 +66,7 @@ final class RankTest {
       third.follow(replica);
       assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
 
-      assertThat(third.info("replication_rank")).startsWith("7.0.");
+      assertThat(third.info("replication_rank")).contains("/7.0.");
       assertThat(rankOf(third)).isGreaterThan(rankOf(master));
       assertThat(rankOf(third).offset()).isLessThan(rankOf(master).offset());
     }
@@ -111,7 +111,20 @@ final class RankTest {
       third.follow(replica);
       assertThat(replica.line("SET k w")).isEqualTo("+OK\r\n");
 
-      assertThat(third.info("replication_rank")).startsWith("0.1.");
+      assertThat(third.info("replication_rank")).contains("/0.1.");
+    }
+  }
+
+  @Test
+  void whoHasCopiedAMasterThatTellsNoTermHasNoRank() throws Exception {
+    try (Node plain = Node.ours(folder.resolve("plain"));
+        Node fresh = Node.ours(folder.resolve("fresh"), SYNCED)) {
+      assertThat(rankOf(fresh)).isEqualTo(Rank.LOWEST);
+      plain.line("SET k v");
+
+      fresh.follow(plain).caughtUpWith(plain);
+
+      assertThat(fresh.info("replication_rank")).isEmpty();
     }
   }
 
@@ -120,8 +133,8 @@ final class RankTest {
       strings = {
         "",
         "format 2\n",
-        "format 1\nrank 9.0.1\nhistory another\nawaits\n",
-        "format 1\nrank 9.0.99999999\nhistory -\nawaits\n"
+        "format 1\nrank 1/9.0.1\nhistory another\nawaits\n",
+        "format 1\nrank 1/9.0.99999999\nhistory -\nawaits\n"
       })
   void aFileThatDoesNotFitTheDataGivesThemNoRank(String text) throws Exception {
     replica.line("REPLICATION FENCE 7");

@@ -9,14 +9,16 @@ import java.util.regex.Pattern;
  * How late the data of a bundled server are, whatever their {@link History}: of two nodes, the
  * higher one has every acknowledged write of the other.
  *
+ * @param era only ranks of the same one can be compared; 0 in that of a node without data
  * @param epoch of the failover in which their last primary was promoted
  * @param turn counts that primary's restarts, and promotions without an election
  * @param offset how far they have come with it
  * @see "docs/server.md, Ranks"
  */
-public record Rank(long epoch, long turn, long offset) implements Comparable<Rank> {
+public record Rank(long era, long epoch, long turn, long offset) implements Comparable<Rank> {
 
-  private static final Pattern TEXT = Pattern.compile("(\\d{1,18})\\.(\\d{1,18})\\.(\\d{1,18})");
+  private static final Pattern TEXT =
+      Pattern.compile("(\\d{1,18})/(\\d{1,18})\\.(\\d{1,18})\\.(\\d{1,18})");
   private static final Comparator<Rank> ORDER =
       Comparator.comparingLong(Rank::epoch)
           .thenComparingLong(Rank::turn)
@@ -30,12 +32,13 @@ public record Rank(long epoch, long turn, long offset) implements Comparable<Ran
             new Rank(
                 Long.parseLong(parts.group(1)),
                 Long.parseLong(parts.group(2)),
-                Long.parseLong(parts.group(3))))
+                Long.parseLong(parts.group(3)),
+                Long.parseLong(parts.group(4))))
         : Optional.empty();
   }
 
   public boolean isOfTheTermOf(Rank other) {
-    return epoch == other.epoch && turn == other.turn;
+    return era == other.era && epoch == other.epoch && turn == other.turn;
   }
 
   @Override
@@ -45,6 +48,6 @@ public record Rank(long epoch, long turn, long offset) implements Comparable<Ran
 
   @Override
   public String toString() {
-    return epoch + "." + turn + "." + offset;
+    return era + "/" + epoch + "." + turn + "." + offset;
   }
 }

@@ -203,6 +203,9 @@ public final class DataServer extends Host {
       ranking.freeze();
     }
     data = by;
+    if (!by.isEmpty()) {
+      ranking.copied();
+    }
     replaced(before, Observer.Discard.RESYNC);
   }
 

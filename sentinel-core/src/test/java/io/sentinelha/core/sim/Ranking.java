@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 final class Ranking {
 
-  static final Rank LOWEST = new Rank(0, 0, 0);
+  static final Rank LOWEST = new Rank(0, 0, 0, 0);
 
   private final DataServer me;
   private Optional<Rank> noted = Optional.of(LOWEST);
@@ -23,14 +23,25 @@ final class Ranking {
   }
 
   Optional<Rank> rank() {
-    return grows() ? noted.map(r -> new Rank(r.epoch(), r.turn(), me.data().offset())) : noted;
+    return grows()
+        ? noted.map(r -> new Rank(r.era(), r.epoch(), r.turn(), me.data().offset()))
+        : noted;
   }
 
   /** What it was promoted with outranks everything from before its election. */
   Rank asPrimary() {
     Rank own = rank().orElse(LOWEST);
     boolean wasElected = !own.equals(LOWEST) && me.fence.epoch() > own.epoch();
-    return wasElected ? new Rank(me.fence.epoch(), 0, 0) : own;
+    return wasElected ? new Rank(own.era(), me.fence.epoch(), 0, own.offset()) : own;
+  }
+
+  static boolean isAbove(Rank one, Rank other) {
+    return (one.era() == other.era() || other.equals(LOWEST)) && one.compareTo(other) > 0;
+  }
+
+  /** It has copied data, which may be anybody's until a term is told. */
+  void copied() {
+    noted = noted.filter(rank -> !rank.equals(LOWEST));
   }
 
   boolean grows() {
@@ -54,7 +65,7 @@ final class Ranking {
 
   /** It has all the data of a replica, so its own rank is no lower. */
   void raiseTo(Rank theirs) {
-    if (!grows() && theirs.compareTo(noted.orElse(LOWEST)) > 0) {
+    if (!grows() && isAbove(theirs, noted.orElse(LOWEST))) {
       noted = Optional.of(theirs);
     }
   }
@@ -62,11 +73,12 @@ final class Ranking {
   /** A primary is about to confirm its first write. */
   void beginTerm() {
     Rank last = rank().orElse(LOWEST);
+    long era = last.equals(LOWEST) ? 1L + (me.data().stream().hashCode() >>> 1) : last.era();
     long fencedIn = me.trust.wasPromoted() || !last.equals(LOWEST) ? me.fence.epoch() : 0;
     take(
         fencedIn > last.epoch()
-            ? new Rank(fencedIn, 0, 0)
-            : new Rank(last.epoch(), last.turn() + 1, 0));
+            ? new Rank(era, fencedIn, 0, 0)
+            : new Rank(era, last.epoch(), last.turn() + 1, 0));
   }
 
   /** Returns whether it knows the term of its primary now. */
@@ -81,7 +93,7 @@ final class Ranking {
   }
 
   private void take(Rank term) {
-    noted = Optional.of(new Rank(term.epoch(), term.turn(), me.data().offset()));
+    noted = Optional.of(new Rank(term.era(), term.epoch(), term.turn(), me.data().offset()));
     stream = me.data().stream();
   }
 }

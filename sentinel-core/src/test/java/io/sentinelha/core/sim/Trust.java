@@ -27,6 +27,7 @@ final class Trust {
   private long firstConfirmedAt = Long.MAX_VALUE;
   private boolean wasPromoted;
   private boolean beganAsPrimary;
+  private long beganAt;
   private Rank began = Ranking.LOWEST;
 
   Trust(DataServer me) {
@@ -44,6 +45,7 @@ final class Trust {
     wasPromoted = false;
     beganAsPrimary = me.isPrimary();
     began = me.ranking.asPrimary();
+    beganAt = me.ranking.rank().map(Rank::offset).orElse(me.data().offset());
     from = me.isPrimary() ? now() + SETTLING_MILLIS : 0;
   }
 
@@ -98,7 +100,7 @@ final class Trust {
   boolean isOutrankedBy(DataServer replica) {
     Dataset held = replica.data();
     Rank theirs = replica.ranking.rank().orElse(Ranking.LOWEST);
-    if (!isUnproven() || held.isEmpty() || theirs.compareTo(began) <= 0) {
+    if (!isUnproven() || held.isEmpty() || !Ranking.isAbove(theirs, began)) {
       return false;
     }
     boolean lacks = me.data().history().heldOf(held.stream()) < held.offset();
@@ -106,7 +108,7 @@ final class Trust {
       me.ranking.raiseTo(theirs);
       began = theirs;
     }
-    return admits(replica, lacks);
+    return admits(replica, lacks && held.offset() > beganAt);
   }
 
   private boolean admits(DataServer replica, boolean lacks) {

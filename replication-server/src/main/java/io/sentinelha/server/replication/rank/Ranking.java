@@ -71,7 +71,9 @@ public final class Ranking {
    */
   public Rank asMaster(long fencedIn) {
     Rank own = Objects.requireNonNullElse(rank(), Rank.LOWEST);
-    return !own.equals(Rank.LOWEST) && fencedIn > own.epoch() ? own.next(fencedIn, 0) : own;
+    return !own.equals(Rank.LOWEST) && fencedIn > own.epoch()
+        ? own.next(fencedIn, own.offset())
+        : own;
   }
 
   public boolean isInTerm() {
@@ -86,8 +88,15 @@ public final class Ranking {
 
   /** We have all the data of a server of this rank, so ours is no lower. */
   public void raiseTo(Rank theirs) {
-    if (!isInTerm() && theirs.compareTo(Objects.requireNonNullElse(rank(), Rank.LOWEST)) > 0) {
+    if (!isInTerm() && theirs.isAbove(Objects.requireNonNullElse(rank(), Rank.LOWEST))) {
       note(theirs, null);
+    }
+  }
+
+  /** Data have been copied, and they may be anybody's until a term is told. */
+  public void copied() {
+    if (Rank.LOWEST.equals(notes.rank())) {
+      note(null, null);
     }
   }
 
@@ -105,9 +114,15 @@ public final class Ranking {
     if (!isInTerm()) {
       Rank last = Objects.requireNonNullElse(rank(), Rank.LOWEST);
       boolean isElected = wasPromoted || !last.equals(Rank.LOWEST);
-      note(last.next(isElected ? fencedIn : 0, history.offset()), history.id());
+      Rank from = last.equals(Rank.LOWEST) ? Rank.first(drawEra()) : last;
+      note(from.next(isElected ? fencedIn : 0, history.offset()), history.id());
     }
     return String.valueOf(notes.rank()) + SEPARATOR + history.id();
+  }
+
+  /** The id of a history is random already. */
+  private long drawEra() {
+    return 1L + Integer.toUnsignedLong(history.id().hashCode());
   }
 
   /** As a replica: the stream tells of a term. That of an earlier history is over. */

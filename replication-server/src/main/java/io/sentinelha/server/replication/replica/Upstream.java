@@ -407,6 +407,9 @@ public final class Upstream implements MasterLinkOwner {
           missedCommand.forget();
         };
     parts.persistence().install(load, parts.settings().deleteSynced.value(), adoptHistory);
+    if (load.keys() > 0) {
+      parts.ranking().copied();
+    }
     retries.synced();
     log.info("MASTER <-> REPLICA sync: Finished with success, {} keys", load.keys());
     return null;

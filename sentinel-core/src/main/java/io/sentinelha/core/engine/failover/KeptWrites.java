@@ -39,7 +39,16 @@ final class KeptWrites {
             || primary.node().keepsMore
             || primary.node().comeback.lost(primary).isPresent())
         && rivals(primary).allMatch(node -> node.rank.isPresent())
-        && rivals(primary).anyMatch(node -> node.rank.filter(r -> r.offset() > 0).isPresent());
+        && eras(primary) == 1;
+  }
+
+  private static long eras(WatchedPrimary primary) {
+    return rivals(primary)
+        .flatMap(node -> node.rank.stream())
+        .mapToLong(Rank::era)
+        .filter(era -> era != 0)
+        .distinct()
+        .count();
   }
 
   /** The primary itself is one if somebody has made it a replica of a node that has less. */
