@@ -112,7 +112,16 @@ final class SelfCheck {
     }
   }
 
-  private static String remedy(String refusal) {
+  static String remedy(String refusal) {
+    if (refusal.contains("MISCONF")) {
+      return "it cannot write its files: see its log, and make room on its disk";
+    }
+    if (refusal.contains("BUSY")) {
+      return "a script keeps it busy: wait, or end it with SCRIPT KILL";
+    }
+    if (refusal.contains("unknown command")) {
+      return "if the command is renamed there, say so with 'sentinel rename-command'";
+    }
     return refusal.contains("DENIED")
         ? "it is in protected mode: give it a password, or set protected-mode no"
         : "correct auth-user, auth-pass or sentinel-pass, or give the user that right";

@@ -1,0 +1,22 @@
+package io.sentinelha.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Not every refusal is about a password. */
+final class RemedyTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "MISCONF Errors writing to the AOF file: No space left on device, make room",
+    "BUSY Redis is busy running a script, SCRIPT KILL",
+    "ERR unknown command 'CONFIG', rename-command",
+    "DENIED Redis is running in protected mode, protected-mode no",
+    "NOAUTH Authentication required, auth-pass"
+  })
+  void theRemedyFitsTheRefusal(String refusal, String remedy) {
+    assertThat(SelfCheck.remedy(refusal)).contains(remedy);
+  }
+}
