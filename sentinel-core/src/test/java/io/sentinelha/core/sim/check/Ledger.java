@@ -127,7 +127,7 @@ public final class Ledger implements Observer {
     for (DataServer replica : world.dataOf(primary.group)) {
       boolean isCut =
           world.network.isCut(replica, primary) || world.network.isCut(primary, replica);
-      if (!replica.isPrimary() && replica.isRunning() && !isCut) {
+      if (replica.follows().equals(Optional.of(primary.address)) && replica.isRunning() && !isCut) {
         untold.andNot(writesOf(replica.data()));
       }
     }

@@ -55,7 +55,7 @@ public final class Lineage implements Observer {
             .isPresent()) {
       return; // It differs only from what the primary came back with.
     }
-    boolean hasLostData = world.server(primary.node().address()).orElseThrow().hasEverLostData();
+    boolean hasLostData = world.dataOf(group).stream().anyMatch(DataServer::hasEverLostData);
     if (primary.settings().isLossless()
         && (hasLostData || (foreign && hasItsBeginning(lost, report)))) {
       return; // It may be the former primary; that no write is lost has a check of its own.
