@@ -40,14 +40,24 @@ final class Shortfall {
     DataNode leading = primary.node();
     long beginning =
         leading.history.map(h -> leading.hasLed ? h.forkedAt() - 1 : h.offset()).orElse(0L);
+    // Where one replica confirms, somebody has acknowledged all that a primary was promoted with.
+    boolean isAnybodySuspect =
+        primary.settings.enforcedGuard().syncReplicas() == 1 && leading.comeback.before().isEmpty();
     long forgetful =
         candidates.stream()
-            .filter(node -> node.rank.filter(rank -> rank.offset() == 0).isPresent())
-            .filter(node -> best.offset < beginning || mayHaveHadMore(node, best))
+            .filter(
+                node ->
+                    best.offset < beginning
+                        ? isAnybodySuspect || isEmpty(node)
+                        : isEmpty(node) && mayHaveHadMore(node, best))
             .count();
     return forgetful > 0
         && leading.rank.filter(rank -> rank.offset() > 0).isPresent()
         && candidates.size() - forgetful < Lossless.needed(primary);
+  }
+
+  private static boolean isEmpty(DataNode node) {
+    return node.rank.filter(rank -> rank.offset() == 0).isPresent();
   }
 
   private static boolean mayHaveHadMore(DataNode restarted, DataNode best) {

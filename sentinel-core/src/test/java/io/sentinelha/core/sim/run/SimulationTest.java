@@ -138,6 +138,12 @@ final class SimulationTest {
     assertThat(SeedRun.of(seed).rule()).isEmpty();
   }
 
+  /** Its successor, the only one that has the rest, dies before anybody has followed it. */
+  @Test
+  void aFormerPrimaryWithAnOldFileDoesNotStandForItsLastWrites() {
+    assertThat(SeedRun.of(110_245_322).rule()).isEmpty();
+  }
+
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
