@@ -48,6 +48,7 @@ mutations: ## the table of deliberate faults in the rules, and how many seeds fi
 	bin/sim --mutations
 
 chaos: ## random faults in containers for MINUTES (default 30) from SEED (default 1)
+	bin/ensure-docker
 	$(MVN) package -pl it-tests -am -Dtest=SeededChaosTest -Dchaos.minutes=$(or $(MINUTES),30) -Dchaos.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
 
 demo: ## one failover on this machine, with figures
