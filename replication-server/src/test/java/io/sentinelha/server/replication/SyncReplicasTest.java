@@ -27,13 +27,19 @@ final class SyncReplicasTest {
     return server.info("master_repl_offset");
   }
 
+  /** Up to the question that follows the master's term, so that the next one is about a write. */
+  private static void join(WireReplica replica) throws Exception {
+    replica.fullSync();
+    replica.send("REPLCONF ACK 0");
+    assertThat(replica.upTo("GETACK\r\n$1\r\n*\r\n")).containsPattern("\\d+/0\\.1\\.\\d+:\\w{40}");
+  }
+
   @Test
   void aReplyToAWriteLeavesWhenTheReplicaHasIt() throws Exception {
     try (TestServer server = server();
         WireReplica replica = new WireReplica(server.port());
         RawClient client = server.connect()) {
-      replica.fullSync();
-      replica.send("REPLCONF ACK 0");
+      join(replica);
       assertThat(client.call("get", "k")).as("a read does not wait").isEqualTo("$-1\r\n");
       client.send("set", "k", "v");
       replica.upTo("GETACK\r\n$1\r\n*\r\n");
@@ -51,8 +57,7 @@ final class SyncReplicasTest {
             server("--enable-debug-command", "yes", "--sync-replicas-timeout", "700");
         WireReplica replica = new WireReplica(server.port());
         RawClient client = server.connect()) {
-      replica.fullSync();
-      replica.send("REPLCONF ACK 0");
+      join(replica);
       server.line("DEBUG SLEEP 1.2");
       client.send("set", "k", "v");
       replica.upTo("GETACK\r\n$1\r\n*\r\n");
@@ -74,8 +79,7 @@ final class SyncReplicasTest {
     try (TestServer server = server();
         WireReplica replica = new WireReplica(server.port());
         RawClient client = server.connect()) {
-      replica.fullSync();
-      replica.send("REPLCONF ACK 0");
+      join(replica);
       client.sendRaw("get a\r\nset a 1\r\nget a\r\n");
       assertThat(client.receive()).as("before the write").isEqualTo("$-1\r\n");
       replica.upTo("GETACK\r\n$1\r\n*\r\n");
@@ -146,7 +150,7 @@ final class SyncReplicasTest {
       assertThat(client.call("flushall")).isEqualTo(UNCONFIRMED);
       assertThat(client.call("del", "other")).as("rests on FLUSHALL").isEqualTo(UNCONFIRMED);
       try (WireReplica replica = new WireReplica(server.port())) {
-        replica.fullSync();
+        join(replica);
         replica.send("REPLCONF ACK " + offset(server));
         TestServer.eventually(() -> client.call("del", "other").equals(":0\r\n"));
         assertThat(client.call("del", "s")).isEqualTo(":0\r\n");
