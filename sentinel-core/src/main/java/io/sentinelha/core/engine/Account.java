@@ -49,7 +49,7 @@ public record Account(
     List<Verdict> verdicts,
     Map<String, Endpoint> supervisors,
     Optional<Loss> loss,
-    @Since(2) String restart) {
+    String restart) {
 
   private static final int SHORT_ID = 8;
 
@@ -81,7 +81,6 @@ public record Account(
     CAME_BACK_EMPTY("came back without its data, which the replicas still have"),
     ORDERED("ordered by an operator"),
     UNSEEN("not seen by this supervisor itself"),
-    @Since(2)
     WENT_BACK("restarted, and came back without data that it had");
 
     private final String text;
@@ -102,7 +101,6 @@ public record Account(
     /** It was given up; a later attempt has an account of its own. */
     ABORTED,
     /** There was none: the primary came back by itself. */
-    @Since(2)
     STAYED
   }
 
@@ -133,19 +131,14 @@ public record Account(
     SWITCHED,
     ABORTED,
     FORMER_IS_BACK,
-    @Since(2)
     HELD_BACK,
     /** The primary's process is another one. */
-    @Since(2)
     RESTARTED,
     /** An operator changed a setting while the primary was down. */
-    @Since(2)
     SETTING_CHANGED,
     /** A replica says that it is a primary, and not by this supervisor's order. */
-    @Since(2)
     CLAIMS_ROLE,
     /** The state could not be saved, so this supervisor's vote was not given. */
-    @Since(2)
     NOT_SAVED
   }
 
@@ -211,9 +204,9 @@ public record Account(
       long knownAt,
       OptionalLong keptOffset,
       OptionalLong bytes,
-      @Since(2) boolean isExact,
-      @Since(2) long missingFrom,
-      @Since(2) long missingUntil) {
+      boolean isExact,
+      long missingFrom,
+      long missingUntil) {
 
     /** What the figure is worth. */
     public enum Certainty {
@@ -238,10 +231,10 @@ public record Account(
     }
 
     public enum Source {
-      NOTHING("the former master never reported an offset"),
-      LAST_REPORT("the former master's last report before the promotion"),
-      OTHER_REPLICA("a replica that had come further than the former master's last report"),
-      REPORT_AFTERWARDS("the former master's own report after the promotion");
+      NOTHING("the former primary never reported an offset"),
+      LAST_REPORT("the former primary's last report before the promotion"),
+      OTHER_REPLICA("a replica that had come further than the former primary's last report"),
+      REPORT_AFTERWARDS("the former primary's own report after the promotion");
 
       private final String text;
 

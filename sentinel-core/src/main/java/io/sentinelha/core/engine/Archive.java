@@ -19,12 +19,6 @@ import java.util.function.ToLongFunction;
  */
 public interface Archive {
 
-  /** The present form of what is archived and recorded; see {@link Since}. */
-  int FORM = 2;
-
-  /** In which form it is archived: a field that came later is not in it. */
-  int form();
-
   /** Whether fields are to be overwritten with what was noted. */
   boolean isLoading();
 

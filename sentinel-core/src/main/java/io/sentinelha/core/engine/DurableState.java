@@ -24,7 +24,7 @@ public record DurableState(
     Epoch currentEpoch,
     Identity identity,
     List<Primary> primaries,
-    @Since(2) Map<String, String> addresses) {
+    Map<String, String> addresses) {
 
   public DurableState {
     primaries = List.copyOf(primaries);
@@ -50,8 +50,8 @@ public record DurableState(
       String announceIp,
       int announcePort,
       Credentials peerAuth,
-      @Since(2) boolean resolvesNames,
-      @Since(2) boolean announcesNames) {
+      boolean resolvesNames,
+      boolean announcesNames) {
 
     public static final Identity DEFAULT = new Identity("", 0, Credentials.NONE);
 
@@ -80,7 +80,7 @@ public record DurableState(
       PrimarySettings settings,
       List<Endpoint> replicas,
       List<Peer> peers,
-      @Since(2) Optional<Pause> pause) {
+      Optional<Pause> pause) {
 
     public Primary {
       replicas = List.copyOf(replicas);
@@ -120,6 +120,5 @@ public record DurableState(
    * @param stamp tells the later of two such orders
    * @param until when it ends, in milliseconds since 1970
    */
-  @Since(2)
   public record Pause(long stamp, long until, String reason) {}
 }

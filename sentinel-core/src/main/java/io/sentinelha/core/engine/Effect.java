@@ -79,7 +79,6 @@ public sealed interface Effect
    * @param longestMillis after which it is ended
    * @param retryMillis how long to wait before it is run again, if it asks for that
    */
-  @Since(2)
   record RunScript(List<String> words, long longestMillis, long retryMillis) implements Effect {
     public RunScript {
       words = List.copyOf(words);
@@ -87,7 +86,6 @@ public sealed interface Effect
   }
 
   /** Find out what a host name leads to. Answered by {@code LookedUp}. */
-  @Since(2)
   record LookUp(String name) implements Effect {}
 
   /** End the process with this status, as {@code SENTINEL SIMULATE-FAILURE} asked. */

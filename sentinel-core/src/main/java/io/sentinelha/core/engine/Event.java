@@ -61,7 +61,6 @@ public sealed interface Event
    * All that others had said up to that moment has been taken in. Sent some ten times a second; as
    * long as it never came, every step is believed to know everything.
    */
-  @Since(2)
   record Heard(long until) implements Event {}
 
   // Links. An attempt number tells news of the present connection from news of an earlier one.
@@ -88,7 +87,6 @@ public sealed interface Event
     /** Anything else, such as somebody who said something and hung up: he lives. */
     OTHER,
     /** Its host name never led anywhere: nobody was asked, so nobody was silent. */
-    @Since(2)
     UNRESOLVED
   }
 
@@ -97,7 +95,6 @@ public sealed interface Event
    *
    * @param address what it leads to; empty when it never led anywhere, or has been given up
    */
-  @Since(2)
   record LookedUp(String name, Optional<String> address) implements Event {}
 
   // Answers to requests.
@@ -114,7 +111,6 @@ public sealed interface Event
     /** Something that does not prove that the node serves. */
     OTHER,
     /** A demand to log in: the password is missing, or was refused. */
-    @Since(2)
     LOCKED_OUT;
 
     /** Whether the answer counts as a sign of life. */
@@ -160,7 +156,6 @@ public sealed interface Event
   record GuardAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /** The answer to {@link Request.PauseWrites}. */
-  @Since(2)
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /**
@@ -169,12 +164,10 @@ public sealed interface Event
    * @param epoch the highest one of a fence there, as far as the answer tells
    * @param offset how far the data of a fenced replica go
    */
-  @Since(2)
   record FenceAnswered(LinkId link, long attempt, FenceOutcome outcome, long epoch, long offset)
       implements Event {}
 
   /** What became of a request to fence a replica, or to let it go on. */
-  @Since(2)
   enum FenceOutcome {
     FENCED,
     FOLLOWS,
@@ -194,7 +187,6 @@ public sealed interface Event
   record HelloTold(String payload) implements Event {}
 
   /** A server that is about to stop, and heard on its pub/sub channel, wants to hand over. */
-  @Since(2)
   record PrimaryLeaves(LinkId link, long attempt, Farewell farewell) implements Event {}
 
   /**
@@ -212,8 +204,8 @@ public sealed interface Event
       long port,
       long epoch,
       String candidate,
-      @Since(2) long electorate,
-      @Since(2) boolean ordered)
+      long electorate,
+      boolean ordered)
       implements Event {
     public IsDownAsked(long requestId, String ip, long port, long epoch, String candidate) {
       this(requestId, ip, port, epoch, candidate, 0, false);
@@ -226,12 +218,10 @@ public sealed interface Event
   }
 
   /** The answer to {@link Request.PauseFailovers}. */
-  @Since(2)
   record FailoversPaused(LinkId link, long attempt, long primaryId, long stamp, boolean accepted)
       implements Event {}
 
   /** The cluster has agreed on who votes. */
-  @Since(2)
   record Voters(Electorate electorate) implements Event {}
 
   // What the disk says.
@@ -257,7 +247,6 @@ public sealed interface Event
   record ForceFailover(long requestId, String name) implements Event {}
 
   /** A failover for which the primary first stops taking writes, so that none is lost. */
-  @Since(2)
   record HandOver(long requestId, String name) implements Event {}
 
   /**
@@ -266,7 +255,6 @@ public sealed interface Event
    * @param to the replica that is to be promoted; empty for the best one
    * @param timeoutMillis after which writes must go on
    */
-  @Since(2)
   record Switchover(long requestId, String name, Optional<Endpoint> to, long timeoutMillis)
       implements Event {}
 
@@ -278,7 +266,6 @@ public sealed interface Event
    * @param wall the present time in milliseconds since 1970
    * @param stamp tells the later of two orders; 0 for one that an operator gives here and now
    */
-  @Since(2)
   record PauseFailovers(
       long requestId, String name, long millis, long wall, long stamp, String reason)
       implements Event {}
@@ -292,8 +279,8 @@ public sealed interface Event
       Optional<Integer> announcePort,
       Optional<String> peerUser,
       Optional<String> peerPassword,
-      @Since(2) Optional<Boolean> resolvesNames,
-      @Since(2) Optional<Boolean> announcesNames)
+      Optional<Boolean> resolvesNames,
+      Optional<Boolean> announcesNames)
       implements Event {}
 
   record Retune(long requestId, Map<Period, Long> periods) implements Event {}
@@ -303,6 +290,5 @@ public sealed interface Event
       implements Event {}
 
   /** Somebody is about to look at a primary: nodes with an older report are asked for a new one. */
-  @Since(2)
   record Refresh(String name, long oldestMillis) implements Event {}
 }

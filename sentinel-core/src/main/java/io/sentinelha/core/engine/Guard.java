@@ -10,7 +10,7 @@ package io.sentinelha.core.engine;
  * @param syncReplicas the primary's {@code sync-replicas}: so many have a write before it is
  *     acknowledged; 0 leaves that alone, {@link #UNKNOWN} was read from a server without it
  */
-public record Guard(int minReplicas, int maxLagSeconds, @Since(2) int syncReplicas) {
+public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
 
   /** What a server has that cannot hold replies back. */
   public static final int UNKNOWN = -1;

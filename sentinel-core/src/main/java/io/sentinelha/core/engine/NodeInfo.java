@@ -48,16 +48,16 @@ public record NodeInfo(
     Optional<History> history,
     OptionalInt goodReplicas,
     String text,
-    @Since(2) boolean isIncomplete,
-    @Since(2) boolean keepsMore,
-    @Since(2) boolean isLoading,
-    @Since(2) boolean isInCluster,
-    @Since(2) OptionalLong keys,
-    @Since(2) boolean isOurKind,
-    @Since(2) boolean abstains,
-    @Since(2) long fencedIn,
-    @Since(2) boolean isLongUp,
-    @Since(2) Optional<Rank> rank) {
+    boolean isIncomplete,
+    boolean keepsMore,
+    boolean isLoading,
+    boolean isInCluster,
+    OptionalLong keys,
+    boolean isOurKind,
+    boolean abstains,
+    long fencedIn,
+    boolean isLongUp,
+    Optional<Rank> rank) {
 
   /** So long after its start, what a primary took since counts for more than what it lost. */
   public static final long SETTLED_MILLIS = 60_000;

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param details the payload, byte for byte what clients expect
  * @param script the program that an operator wants to be told by, if any
  */
-public record Notice(Level level, String event, String details, @Since(2) Optional<String> script) {
+public record Notice(Level level, String event, String details, Optional<String> script) {
 
   /** A notice that concerns no primary, or one without a script. */
   public Notice(Level level, String event, String details) {

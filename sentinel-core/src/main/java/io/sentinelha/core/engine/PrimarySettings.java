@@ -39,12 +39,12 @@ public record PrimarySettings(
     long rebootDownAfterMillis,
     long refusedDownAfterMillis,
     Guard guard,
-    @Since(2) Optional<String> notificationScript,
-    @Since(2) Optional<String> reconfigScript,
-    @Since(2) boolean offsetFirst,
-    @Since(2) boolean failsOverAtOnce,
-    @Since(2) long failoverCooldownMillis,
-    @Since(2) WriteSafety writeSafety) {
+    Optional<String> notificationScript,
+    Optional<String> reconfigScript,
+    boolean offsetFirst,
+    boolean failsOverAtOnce,
+    long failoverCooldownMillis,
+    WriteSafety writeSafety) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;

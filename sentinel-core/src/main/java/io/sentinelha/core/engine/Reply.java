@@ -32,6 +32,5 @@ public sealed interface Reply
   record DownState(boolean down, String leader, long leaderEpoch) implements Reply {}
 
   /** The command was carried out, and there is something to say about it. */
-  @Since(2)
   record Told(String text) implements Reply {}
 }

@@ -54,8 +54,8 @@ public sealed interface Request
       Endpoint address,
       long epoch,
       Optional<String> candidate,
-      @Since(2) long electorate,
-      @Since(2) boolean ordered)
+      long electorate,
+      boolean ordered)
       implements Request {
     public IsDown(long primaryId, Endpoint address, long epoch, Optional<String> candidate) {
       this(primaryId, address, epoch, candidate, 0, false);
@@ -74,8 +74,7 @@ public sealed interface Request
    * @param epoch of the configuration that names that primary, where replicas are fenced: one that
    *     was fenced in a later epoch refuses
    */
-  record ChangeRole(
-      Optional<Endpoint> primary, Guard guard, boolean plain, @Since(2) OptionalLong epoch)
+  record ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain, OptionalLong epoch)
       implements Request {
     public ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain) {
       this(primary, guard, plain, OptionalLong.empty());
@@ -98,7 +97,6 @@ public sealed interface Request
    * @param cuts whether clients are sent away, too, so that they ask where the primary is
    * @param mustFollow whether it counts as refused if the node would refuse to become a replica
    */
-  @Since(2)
   record PauseWrites(long millis, boolean cuts, boolean mustFollow) implements Request {
     public PauseWrites(long millis, boolean cuts) {
       this(millis, cuts, false);
@@ -112,7 +110,6 @@ public sealed interface Request
    * @param millis for how much longer; 0 when they may begin again
    * @param stamp tells the later of two such orders
    */
-  @Since(2)
   record PauseFailovers(long primaryId, String name, long millis, long stamp, String reason)
       implements Request {}
 
@@ -123,20 +120,17 @@ public sealed interface Request
    * @param epoch of the failover
    * @param up whether to stop following, or to go on
    */
-  @Since(2)
   record FenceReplica(long epoch, boolean up) implements Request {}
 
   /**
    * Be a replica of this primary, but a fenced one, in one step. For a former primary that has come
    * back as one; answered like {@link FenceReplica}.
    */
-  @Since(2)
   record Demote(long epoch, Endpoint primary) implements Request {}
 
   /**
    * Get the stream up to an offset from another replica; both are fenced in this epoch. Answered at
    * once by {@code FenceAnswered}, with {@code FOLLOWS} if it is being tried.
    */
-  @Since(2)
   record FetchStream(long epoch, Endpoint from, long offset) implements Request {}
 }

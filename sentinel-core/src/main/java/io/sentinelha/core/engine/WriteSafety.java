@@ -4,7 +4,6 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** How much is done so that no acknowledged write is lost. Each level includes the one before. */
-@Since(2)
 public enum WriteSafety {
   /** What the operator set by hand, and no more. */
   NONE,

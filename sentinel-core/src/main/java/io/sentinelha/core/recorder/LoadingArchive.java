@@ -19,11 +19,6 @@ final class LoadingArchive implements Archive {
   }
 
   @Override
-  public int form() {
-    return shapes.form();
-  }
-
-  @Override
   public boolean isLoading() {
     return true;
   }

@@ -68,9 +68,6 @@ final class RecordShape implements Shape {
   public String text() {
     StringBuilder text = new StringBuilder(type.getSimpleName()).append('(');
     for (int i = 0; i < accessors.length; i++) {
-      if (shapes.get(i) instanceof Absent) {
-        continue;
-      }
       text.append(accessors[i].getName()).append(' ').append(shapes.get(i).text()).append(',');
     }
     return text.append(')').toString();

@@ -1,6 +1,5 @@
 package io.sentinelha.core.recorder;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
@@ -15,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Runs an engine on a recording once more. Every step must have the effects that it had then; where
@@ -38,8 +36,8 @@ public final class Replay {
   private final String version;
   private final Listener listener;
 
-  /** Of the segment that is read. */
-  private Form form = new Form(Archive.FORM);
+  private final Shapes shapes = new Shapes();
+  private final EffectHash hash = new EffectHash(shapes, Redaction.done());
 
   private final List<String> notes = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
@@ -50,24 +48,6 @@ public final class Replay {
   private long checkpoints;
   private long announced;
   private long dropped;
-
-  /** A form that recordings have or had. */
-  private static final class Form {
-    final Shapes shapes;
-    final EffectHash hash;
-
-    Form(int number) {
-      shapes = new Shapes(number);
-      hash = new EffectHash(shapes, Redaction.done());
-    }
-
-    static Optional<Form> of(Header header) {
-      return IntStream.rangeClosed(1, Archive.FORM)
-          .mapToObj(Form::new)
-          .filter(known -> known.shapes.fingerprint() == header.fingerprint())
-          .reduce((older, newer) -> newer);
-    }
-  }
 
   /** Where the segment before has led to. */
   private record Arrival(Header header, Engine engine, long ordinal) {}
@@ -146,7 +126,7 @@ public final class Replay {
       return;
     }
     Header h = header.get();
-    reader.use(form.shapes);
+    reader.use(shapes);
     Draws draws = new Draws();
     draws.seed(h.seed());
     Optional<Engine> engine = reader.engine(draws);
@@ -203,8 +183,7 @@ public final class Replay {
   }
 
   private boolean isReadable(String name, Header header) {
-    Optional<Form> known = Form.of(header);
-    if (known.isEmpty()) {
+    if (header.fingerprint() != shapes.fingerprint()) {
       problems.add(
           name
               + ": was recorded by version "
@@ -214,7 +193,6 @@ public final class Replay {
               + "; replay it with that version");
       return false;
     }
-    form = known.get();
     if (!header.version().equals(version)) {
       notes.add(
           name
@@ -245,7 +223,7 @@ public final class Replay {
       return;
     }
     checkpoints++;
-    if (form.hash.of(engine) != form.hash.of(before.get().engine)) {
+    if (hash.of(engine) != hash.of(before.get().engine)) {
       differ(
           name,
           0,
@@ -321,7 +299,7 @@ public final class Replay {
   private boolean isSame(Entry entry, List<Effect> effects) {
     if (entry.kind() == Format.STEP) {
       compared++;
-      return form.hash.of(effects) == entry.hash();
+      return hash.of(effects) == entry.hash();
     }
     return entry.kind() == Format.QUIET && effects.isEmpty();
   }

@@ -18,11 +18,6 @@ final class SavingArchive implements Archive {
   }
 
   @Override
-  public int form() {
-    return shapes.form();
-  }
-
-  @Override
   public boolean isLoading() {
     return false;
   }

@@ -1,10 +1,8 @@
 package io.sentinelha.core.recorder;
 
-import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Since;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The shapes of all types that a recording can contain, made from the types themselves: a record is
@@ -25,25 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class Shapes {
 
   private final Map<Type, Shape> all = new HashMap<>();
-  private final int form;
-
-  /** The shapes of today. */
-  Shapes() {
-    this(Archive.FORM);
-  }
-
-  /** The shapes of an older form of recordings; see {@link Since}. */
-  Shapes(int form) {
-    this.form = form;
-  }
-
-  int form() {
-    return form;
-  }
-
-  private boolean has(@Nullable Since since) {
-    return since == null || since.value() <= form;
-  }
 
   /** Names everything that decides about the bytes of events, effects and state. */
   int fingerprint() {
@@ -80,7 +58,7 @@ final class Shapes {
       return record(plain);
     }
     if (plain.isEnum()) {
-      return new PlainShapes.OfEnum(plain, constants(plain));
+      return new PlainShapes.OfEnum(plain, List.<Object>of((Object[]) plain.getEnumConstants()));
     }
     if (plain.isSealed()) {
       return sealed(plain);
@@ -106,26 +84,9 @@ final class Shapes {
   private Shape record(Class<?> type) {
     List<Shape> components = new ArrayList<>();
     for (var component : type.getRecordComponents()) {
-      components.add(
-          has(component.getAnnotation(Since.class))
-              ? of(component.getGenericType())
-              : new Absent(component.getType()));
+      components.add(of(component.getGenericType()));
     }
     return new RecordShape(type, components);
-  }
-
-  private List<Object> constants(Class<?> type) {
-    List<Object> known = new ArrayList<>();
-    for (Object constant : type.getEnumConstants()) {
-      try {
-        if (has(type.getField(((Enum<?>) constant).name()).getAnnotation(Since.class))) {
-          known.add(constant);
-        }
-      } catch (NoSuchFieldException e) {
-        throw new IllegalStateException("every constant of an enum is a field", e);
-      }
-    }
-    return known;
   }
 
   private Shape sealed(Class<?> type) {
@@ -139,7 +100,7 @@ final class Shapes {
     for (Class<?> permitted : type.getPermittedSubclasses()) {
       if (permitted.isSealed()) {
         addLeaves(permitted, leaves);
-      } else if (has(permitted.getAnnotation(Since.class))) {
+      } else {
         leaves.add(permitted);
       }
     }

@@ -92,7 +92,7 @@ public final class Chronicle implements FailoverObserver {
     boolean wasHeard = node.infoAt != Times.NEVER;
     long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
     // One that was made a replica answers all the time, but serves no writer.
-    boolean isDemoted = why == Cause.ACTS_AS_REPLICA && !ctx.release.isFirst();
+    boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
     crisis.begin(why, isDemoted ? lastAsPrimary : lastHeard);
     crisis(What.DOWN, ctx.myId, Findings.of(why, primary, ctx.now));
   }
@@ -135,9 +135,7 @@ public final class Chronicle implements FailoverObserver {
 
   @Override
   public void meanwhile(What what, String subject, String details) {
-    if (!ctx.release.isFirst()
-        && (open || !crisis.isQuiet())
-        && !crisis.has(what, subject, details)) {
+    if ((open || !crisis.isQuiet()) && !crisis.has(what, subject, details)) {
       crisis(what, subject, details);
       primary.viewChanged();
       if (open) {
@@ -267,9 +265,7 @@ public final class Chronicle implements FailoverObserver {
 
   private LossCount countLoss(Endpoint successor) {
     relapse.replacedBy(successor);
-    return ctx.release.isFirst()
-        ? LossCount.beginAsFirst(primary, successor)
-        : LossCount.begin(primary, successor, lives, ctx.now);
+    return LossCount.begin(primary, successor, lives, ctx.now);
   }
 
   @Override
@@ -314,10 +310,7 @@ public final class Chronicle implements FailoverObserver {
 
   /** The node that this supervisor has made the primary, while replicas are still pointed at it. */
   private Optional<DataNode> announcedHere() {
-    return !ctx.release.isFirst()
-            && open
-            && primary.failover() instanceof Reconfiguring r
-            && r.fenced()
+    return open && primary.failover() instanceof Reconfiguring r && r.fenced()
         ? Optional.of(r.promoted())
         : Optional.empty();
   }
@@ -413,9 +406,6 @@ public final class Chronicle implements FailoverObserver {
   @Override
   public void reported(DataNode node) {
     aftermath.reported(node);
-    if (ctx.release.isFirst()) {
-      return;
-    }
     if (node.reportedRole == Role.PRIMARY && node.address.equals(primary.address())) {
       lastAsPrimary = ctx.now;
     } else if (node.reportedRole == Role.PRIMARY
@@ -482,11 +472,9 @@ public final class Chronicle implements FailoverObserver {
     votes.pass(archive);
     verdicts = archive.list(Verdict.class, verdicts);
     aftermath.pass(archive);
-    if (archive.form() >= 2) {
-      lives.pass(archive);
-      lossNews.pass(archive);
-      relapse.pass(archive);
-      lastAsPrimary = archive.number(lastAsPrimary);
-    }
+    lives.pass(archive);
+    lossNews.pass(archive);
+    relapse.pass(archive);
+    lastAsPrimary = archive.number(lastAsPrimary);
   }
 }

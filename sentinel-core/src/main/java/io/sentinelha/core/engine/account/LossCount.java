@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Account.Loss.Source;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.Since;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Handover;
@@ -24,7 +23,7 @@ import java.util.OptionalLong;
  * @param length how far that stream is known to have come
  * @param kept up to where the successor continues it
  * @param isBack whether the former primary has reported again
- * @param life what was last heard before the end; empty when the first release counts
+ * @param life what was last heard before the end
  * @param caughtUpAt the last moment from before which the successor was known to have everything,
  *     by an earlier report than the last one
  * @param isFinal whether nothing comes behind {@code length}
@@ -39,10 +38,10 @@ record LossCount(
     long knownAt,
     OptionalLong kept,
     boolean isBack,
-    @Since(2) Optional<Life> life,
-    @Since(2) long caughtUpAt,
-    @Since(2) boolean isFinal,
-    @Since(2) long endedAt) {
+    Life life,
+    long caughtUpAt,
+    boolean isFinal,
+    long endedAt) {
 
   /** What a server sends its replicas from time to time: PING. No write is as short. */
   private static final long HEARTBEAT_BYTES = 14;
@@ -54,18 +53,12 @@ record LossCount(
     boolean isHeld = life.isHeld() && primary.handover instanceof Handover.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
     return of(former, successor, life)
-        .heard(Optional.of(life), lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);
-  }
-
-  /** The same as the first release did it. */
-  static LossCount beginAsFirst(WatchedPrimary primary, Endpoint successor) {
-    return of(primary.node(), successor, Life.of(primary.node()));
+        .heard(lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);
   }
 
   /** The same for a node that was replaced before the failover that promoted it had ended. */
   static LossCount beginBehind(DataNode promoted, Endpoint successor) {
-    Life life = Life.of(promoted);
-    return of(promoted, successor, life).heard(Optional.of(life), Times.NEVER, false, Times.NEVER);
+    return of(promoted, successor, Life.of(promoted));
   }
 
   private static LossCount of(DataNode former, Endpoint successor, Life life) {
@@ -79,7 +72,7 @@ record LossCount(
             life.at(),
             OptionalLong.empty(),
             false,
-            Optional.empty(),
+            life,
             Times.NEVER,
             false,
             Times.NEVER);
@@ -111,7 +104,7 @@ record LossCount(
         before.at(),
         kept,
         false,
-        Optional.of(before),
+        before,
         Times.NEVER,
         false,
         node.infoAt);
@@ -122,26 +115,20 @@ record LossCount(
       return withFork(node);
     }
     if (!node.address.equals(former)) {
-      return life.isPresent() && isOf(node) ? atLeast(node, Source.OTHER_REPLICA) : this;
+      return isOf(node) ? atLeast(node, Source.OTHER_REPLICA) : this;
     }
-    return life.isPresent() ? formerReported(node, life.get()) : formerReportedAsFirst(node);
+    return formerReported(node);
   }
 
-  private LossCount formerReported(DataNode node, Life before) {
+  private LossCount formerReported(DataNode node) {
     OptionalLong told = toldLength(node);
     LossCount more = told.isPresent() ? atLeast(node, told, Source.REPORT_AFTERWARDS) : this;
     boolean isEnd =
         told.isPresent()
-            && node.runId.equals(before.runId())
+            && node.runId.equals(life.runId())
             && (node.reportedRole == Role.REPLICA || node.isFenced());
     long end = isEnd && !isFinal ? node.infoAt : endedAt;
-    return more.back().heard(life, caughtUpAt, isFinal || isEnd, end);
-  }
-
-  private LossCount formerReportedAsFirst(DataNode node) {
-    // As a replica it has the successor's stream, and its own length is gone.
-    boolean speaksOfItself = node.reportedRole == Role.PRIMARY && isOf(node);
-    return (speaksOfItself ? atLeast(node, Source.REPORT_AFTERWARDS) : this).back();
+    return more.back().heard(caughtUpAt, isFinal || isEnd, end);
   }
 
   /** How far a node says that this stream goes: one that it holds, or that it went on from. */
@@ -223,9 +210,9 @@ record LossCount(
         endedAt);
   }
 
-  private LossCount heard(Optional<Life> before, long hadAllAt, boolean isAll, long end) {
+  private LossCount heard(long hadAllAt, boolean isAll, long end) {
     return new LossCount(
-        former, successor, stream, length, source, knownAt, kept, isBack, before, hadAllAt, isAll,
+        former, successor, stream, length, source, knownAt, kept, isBack, life, hadAllAt, isAll,
         end);
   }
 
@@ -234,9 +221,6 @@ record LossCount(
         length.isPresent() && kept.isPresent()
             ? OptionalLong.of(Math.max(0, length.getAsLong() - kept.getAsLong()))
             : OptionalLong.empty();
-    if (life.isEmpty()) {
-      return new Loss(length, source, knownAt, kept, difference, false, Times.NEVER, Times.NEVER);
-    }
     long lost = difference.orElse(0) == HEARTBEAT_BYTES ? 0 : difference.orElse(0);
     boolean isExact = isFinal && difference.isPresent();
     if (isExact && lost == 0) {
@@ -245,8 +229,7 @@ record LossCount(
     }
     // A difference of nothing says nothing as long as more may have come behind.
     OptionalLong bytes = lost == 0 ? OptionalLong.empty() : OptionalLong.of(lost);
-    return new Loss(
-        length, source, knownAt, kept, bytes, isExact, missingFrom(life.get()), endedAt);
+    return new Loss(length, source, knownAt, kept, bytes, isExact, missingFrom(life), endedAt);
   }
 
   private long missingFrom(Life before) {

@@ -28,7 +28,7 @@ final class LossNews {
 
   /** An account has come to its end, or says more. */
   void tell(Account account) {
-    if (ctx.release.isFirst() || account.loss().isEmpty()) {
+    if (account.loss().isEmpty()) {
       return;
     }
     Loss loss = account.loss().get();

@@ -31,7 +31,6 @@ public final class Context {
   public final String myId;
   public final int listenPort;
   public final RandomGenerator random;
-  public final Release release = new Release();
   public final Tuning tuning = new Tuning();
   public final Durability durability;
   public final Timers timers = new Timers();
@@ -70,7 +69,7 @@ public final class Context {
     this.currentEpoch = loaded.currentEpoch();
     this.listenPort = listenPort;
     this.random = random;
-    this.durability = new Durability(loaded, release);
+    this.durability = new Durability(loaded);
     this.names = new Names(loaded.addresses());
   }
 
@@ -194,7 +193,6 @@ public final class Context {
   }
 
   public void pass(Archive archive) {
-    release.pass(archive);
     now = archive.number(now);
     identity = archive.value(DurableState.Identity.class, identity);
     currentEpoch = archive.value(Epoch.class, currentEpoch);
@@ -210,12 +208,9 @@ public final class Context {
     hearing.pass(archive);
     storm.pass(archive);
     names.pass(archive);
-    if (archive.form() >= 2) {
-      ownAddresses.addAll(archive.list(Endpoint.class, List.copyOf(ownAddresses)));
-      namesakes.addAll(archive.list(Endpoint.class, List.copyOf(namesakes)));
-      electorate =
-          archive.list(Electorate.class, electorate.stream().toList()).stream().findFirst();
-    }
+    ownAddresses.addAll(archive.list(Endpoint.class, List.copyOf(ownAddresses)));
+    namesakes.addAll(archive.list(Endpoint.class, List.copyOf(namesakes)));
+    electorate = archive.list(Electorate.class, electorate.stream().toList()).stream().findFirst();
     durability.pass(archive);
   }
 

@@ -37,7 +37,6 @@ public final class Durability {
    */
   private record Promise(long version, List<Effect> kept, List<Effect> broken) {}
 
-  private final Release release;
   private final Deque<Promise> promises = new ArrayDeque<>();
   private final NavigableMap<Long, DurableState> unsaved = new TreeMap<>();
   private DurableState saved;
@@ -53,8 +52,7 @@ public final class Durability {
   private long saveMillis;
   private long restUntil = Times.NEVER;
 
-  Durability(DurableState loaded, Release release) {
-    this.release = release;
+  Durability(DurableState loaded) {
     this.saved = loaded;
     this.savedByName = byName(loaded);
   }
@@ -132,8 +130,7 @@ public final class Durability {
     if (safe <= savedVersion) {
       return List.of();
     }
-    saveMillis =
-        release.isFirst() ? 0 : Math.min(LONGEST_SAVE_MILLIS, Math.max(0, now - orderedAt));
+    saveMillis = Math.min(LONGEST_SAVE_MILLIS, Math.max(0, now - orderedAt));
     restUntil = now + RESTS * saveMillis;
     savedVersion = safe;
     DurableState state = unsaved.get(safe);
@@ -148,9 +145,7 @@ public final class Durability {
 
   /** A save failed: returns what must be said about it, and plans another try. */
   public List<Effect> onFailed(long failed, long now) {
-    if (!release.isFirst()) {
-      unsaved.headMap(failed, false).clear(); // Or every try would keep a state.
-    }
+    unsaved.headMap(failed, false).clear(); // Or every try would keep a state.
     retryAt = now + RETRY_MILLIS;
     return release(p -> p.version <= failed ? p.broken : List.of());
   }
@@ -175,7 +170,7 @@ public final class Durability {
       change();
     }
     boolean isIdle = unsaved.isEmpty() && now >= restUntil;
-    if (!changed || (!release.isFirst() && !urgent && !isIdle)) {
+    if (!changed || (!urgent && !isIdle)) {
       return;
     }
     changed = false;
@@ -195,12 +190,10 @@ public final class Durability {
     savedVersion = archive.number(savedVersion);
     retryAt = archive.number(retryAt);
     changed = archive.flag(changed);
-    if (archive.form() >= 2) {
-      urgent = archive.flag(urgent);
-      orderedAt = archive.number(orderedAt);
-      saveMillis = archive.number(saveMillis);
-      restUntil = archive.number(restUntil);
-    }
+    urgent = archive.flag(urgent);
+    orderedAt = archive.number(orderedAt);
+    saveMillis = archive.number(saveMillis);
+    restUntil = archive.number(restUntil);
     if (archive.isLoading()) {
       savedByName = byName(saved);
       promises.addAll(open);

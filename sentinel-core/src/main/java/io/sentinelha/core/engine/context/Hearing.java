@@ -26,8 +26,6 @@ public final class Hearing {
   }
 
   void pass(Archive archive) {
-    if (archive.form() >= 2) {
-      until = archive.number(until);
-    }
+    until = archive.number(until);
   }
 }

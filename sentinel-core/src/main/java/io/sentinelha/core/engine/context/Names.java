@@ -112,14 +112,12 @@ public final class Names {
   }
 
   void pass(Archive archive) {
-    if (archive.form() >= 2) {
-      List<Lead> leads =
-          addresses.entrySet().stream().map(e -> new Lead(e.getKey(), e.getValue())).toList();
-      for (Lead lead : archive.list(Lead.class, leads)) {
-        addresses.put(lead.name(), lead.address());
-      }
-      gone.addAll(archive.list(String.class, List.copyOf(gone)));
-      wanted.addAll(archive.list(Wanted.class, List.copyOf(wanted)));
+    List<Lead> leads =
+        addresses.entrySet().stream().map(e -> new Lead(e.getKey(), e.getValue())).toList();
+    for (Lead lead : archive.list(Lead.class, leads)) {
+      addresses.put(lead.name(), lead.address());
     }
+    gone.addAll(archive.list(String.class, List.copyOf(gone)));
+    wanted.addAll(archive.list(Wanted.class, List.copyOf(wanted)));
   }
 }

@@ -68,11 +68,9 @@ public final class Storm {
   }
 
   void pass(Archive archive) {
-    if (archive.form() >= 2) {
-      countedAt = archive.number(countedAt);
-      down = archive.small(down);
-      watched = archive.small(watched);
-      renewedAt = archive.number(renewedAt);
-    }
+    countedAt = archive.number(countedAt);
+    down = archive.small(down);
+    watched = archive.small(watched);
+    renewedAt = archive.number(renewedAt);
   }
 }

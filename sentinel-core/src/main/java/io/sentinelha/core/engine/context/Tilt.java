@@ -73,9 +73,7 @@ public final class Tilt {
     startedAt = archive.number(startedAt);
     lastStep = archive.number(lastStep);
     since = archive.number(since);
-    if (archive.form() >= 2) {
-      count = archive.number(count);
-    }
+    count = archive.number(count);
   }
 
   private static long trigger(Context ctx) {

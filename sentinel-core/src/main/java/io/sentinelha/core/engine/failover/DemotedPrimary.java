@@ -35,17 +35,16 @@ final class DemotedPrimary {
         && !node.link.isSilent()
         && node.hasInfoSince(ctx.now, ctx.tuning.of(Period.INFO_PERIOD))
         && node.link.canSend(1)
-        && !wouldEraseData(ctx, primary);
+        && !wouldEraseData(primary);
   }
 
   /**
    * Whether it has come back all but empty, so that replicas would lose their data by copying it.
    */
-  private static boolean wouldEraseData(Context ctx, WatchedPrimary primary) {
+  private static boolean wouldEraseData(WatchedPrimary primary) {
     DataNode node = primary.node();
     Optional<String> stream = node.history.map(History::id);
-    return !ctx.release.isFirst()
-        && !node.replicationUp
+    return !node.replicationUp
         && !wasPromotedIntoARing(node)
         && node.keys.isPresent()
         && primary.replicas().stream()
@@ -68,10 +67,9 @@ final class DemotedPrimary {
    * Whether it copies from a living server that is none of these: whoever had it watched named a
    * replica, and its primary is elsewhere.
    */
-  static boolean belongsToOthers(Context ctx, WatchedPrimary primary) {
+  static boolean belongsToOthers(WatchedPrimary primary) {
     DataNode node = primary.node();
-    return !ctx.release.isFirst()
-        && node.replicationUp
+    return node.replicationUp
         && node.follows.filter(at -> !primary.has(primary.known(at))).isPresent();
   }
 
@@ -79,7 +77,7 @@ final class DemotedPrimary {
   static boolean isNamedByMistake(Context ctx, WatchedPrimary primary) {
     return !primary.node().hasLed
         && primary.configEpoch.equals(Epoch.ZERO)
-        && belongsToOthers(ctx, primary)
+        && belongsToOthers(primary)
         && livesAsReplica(ctx, primary);
   }
 
@@ -87,9 +85,8 @@ final class DemotedPrimary {
    * Whether a node was made a replica of one that is gone, so that it still has what it had as a
    * primary. Redis Sentinel does that to a replica that it saw as a primary before its promotion.
    */
-  static boolean followsNobody(Context ctx, WatchedPrimary primary, DataNode node) {
-    return !ctx.release.isFirst()
-        && node.reportedRole == Role.REPLICA
+  static boolean followsNobody(WatchedPrimary primary, DataNode node) {
+    return node.reportedRole == Role.REPLICA
         && !node.replicationUp
         && primary.nodes().stream()
             .anyMatch(n -> n.isDown() && node.follows.equals(Optional.of(n.address)));

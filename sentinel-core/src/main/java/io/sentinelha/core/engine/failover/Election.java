@@ -142,7 +142,7 @@ public final class Election {
       notElected(ctx, primary, "held back meanwhile: " + restraint.get().reason());
       return;
     }
-    if (ctx.currentEpoch.isAfter(electing.epoch()) && somebodyRefuses(ctx, primary)) {
+    if (ctx.currentEpoch.isAfter(electing.epoch()) && somebodyRefuses(primary)) {
       standAgain(ctx, primary, electing);
       return;
     }
@@ -152,8 +152,8 @@ public final class Election {
   }
 
   /** Redis Sentinel votes in the newest epoch that it knows of only. */
-  private static boolean somebodyRefuses(Context ctx, WatchedPrimary primary) {
-    return ctx.release.isFirst() || primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
+  private static boolean somebodyRefuses(WatchedPrimary primary) {
+    return primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
   }
 
   /**
@@ -181,7 +181,7 @@ public final class Election {
       }
       case SPLIT -> {
         notElected(ctx, primary, "the votes were split: " + count(ballot));
-        primary.candidacy.split(ctx, ballot.rank(ctx.myId));
+        primary.candidacy.split(ctx.now);
       }
       case TOO_FEW -> {
         notElected(ctx, primary, "too few votes came: " + count(ballot));
@@ -203,19 +203,15 @@ public final class Election {
   /** How many votes may still come: those of peers that can be asked and have not answered yet. */
   private static int expectedVotes(
       Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
-    boolean isFirst = ctx.release.isFirst();
     int doublings = Math.min(primary.candidacy.failures(), MOST_DOUBLINGS);
-    long patience = isFirst ? PATIENCE_MILLIS : ctx.storm.patience(PATIENCE_MILLIS << doublings);
+    long patience = ctx.storm.patience(PATIENCE_MILLIS << doublings);
     if (agenda.due(ctx.now, electing.asking() + patience)) {
       return 0;
     }
     int expected = 0;
     for (Opinion opinion : primary.opinions()) {
       boolean voted = electing.ballot().votes().containsKey(opinion.peer.runId);
-      if (!voted
-          && ctx.isVoter(opinion.peer.runId)
-          && opinion.peer.link.isOpen()
-          && !(isFirst && opinion.isDown())) {
+      if (!voted && ctx.isVoter(opinion.peer.runId) && opinion.peer.link.isOpen()) {
         expected++;
       }
     }
@@ -289,7 +285,7 @@ public final class Election {
             || primary.failover() instanceof Failover.Selecting
             || primary.failover() instanceof Failover.Ordering;
     if (reversible) {
-      if (primary.switchover.isPresent() && !ctx.release.isFirst()) {
+      if (primary.switchover.isPresent()) {
         // A server has one pause for all: ending ours would end the other's. It runs out by itself.
         primary.handover = Handover.NONE;
       }

@@ -26,24 +26,21 @@ final class LastPrimary {
   /** Until when it is waited for; empty when it is not. */
   static Optional<Restraint> awaited(Context ctx, WatchedPrimary primary) {
     // The connection to one that runs may be closed for a moment.
-    return isMissing(ctx, primary) && primary.replicas().stream().noneMatch(LastPrimary::sawItGo)
+    return isMissing(primary) && primary.replicas().stream().noneMatch(LastPrimary::sawItGo)
         ? restraint(ctx, primary)
         : Optional.empty();
   }
 
   /** The same for one who is about to choose among the replicas that can be reached. */
   static Optional<Restraint> awaitedByLeader(Context ctx, WatchedPrimary primary) {
-    return isMissing(ctx, primary)
+    return isMissing(primary)
             && primary.replicas().stream().noneMatch(r -> r.link.isOpen() && sawItGo(r))
         ? restraint(ctx, primary)
         : Optional.empty();
   }
 
-  private static boolean isMissing(Context ctx, WatchedPrimary primary) {
-    return !ctx.release.isFirst()
-        && primary.isObjectivelyDown()
-        && primary.node().isDown()
-        && primary.node().link.isSilent();
+  private static boolean isMissing(WatchedPrimary primary) {
+    return primary.isObjectivelyDown() && primary.node().isDown() && primary.node().link.isSilent();
   }
 
   private static Optional<Restraint> restraint(Context ctx, WatchedPrimary primary) {
@@ -58,7 +55,7 @@ final class LastPrimary {
     return firstBack.isPresent() && ctx.now < until
         ? Optional.of(
             new Restraint(
-                until, "all were down, and the master, which may have newer data, is not back yet"))
+                until, "all were down, and the primary, which may have newer data, is not back yet"))
         : Optional.empty();
   }
 

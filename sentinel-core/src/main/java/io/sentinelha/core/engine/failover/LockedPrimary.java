@@ -20,7 +20,7 @@ final class LockedPrimary {
   /** Until when it is kept if it says no more; empty when it is not. */
   static Optional<Restraint> kept(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    if (ctx.release.isFirst() || !node.link.isLockedOut() || node.link.isRefused()) {
+    if (!node.link.isLockedOut() || node.link.isRefused()) {
       return Optional.empty();
     }
     long until = node.link.view().lastReply() + LinkView.LATELY_MILLIS;

@@ -91,7 +91,7 @@ public final class Promotion {
             && primary.candidacy.isFirstAttempt()
             && !DemotedPrimary.isOutdone(ctx, primary);
     if (mayRestore
-        && DemotedPrimary.followsNobody(ctx, primary, primary.node())
+        && DemotedPrimary.followsNobody(primary, primary.node())
         && DemotedPrimary.livesAsReplica(ctx, primary)) {
       restore(ctx, primary, "the primary still has its data, and is told to be one again");
       return;
@@ -156,8 +156,7 @@ public final class Promotion {
 
   /** Whether a leader could do anything at this moment. */
   static boolean isPossible(Context ctx, WatchedPrimary primary) {
-    return (DemotedPrimary.livesAsReplica(ctx, primary)
-            && !DemotedPrimary.belongsToOthers(ctx, primary))
+    return (DemotedPrimary.livesAsReplica(ctx, primary) && !DemotedPrimary.belongsToOthers(primary))
         || (!DemotedPrimary.isNamedByMistake(ctx, primary)
             && Lossless.isPossible(primary)
             && hasFitReplica(ctx, primary));
@@ -174,8 +173,7 @@ public final class Promotion {
    */
   private static void giveUp(Context ctx, WatchedPrimary primary) {
     String why = "no replica is fit to be promoted";
-    if (DemotedPrimary.livesAsReplica(ctx, primary)
-        && DemotedPrimary.belongsToOthers(ctx, primary)) {
+    if (DemotedPrimary.livesAsReplica(ctx, primary) && DemotedPrimary.belongsToOthers(primary)) {
       Endpoint other = ctx.spoken(primary.node().follows.orElseThrow());
       abort(ctx, primary, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
       ctx.announce(
@@ -239,7 +237,6 @@ public final class Promotion {
     }
     if (primary.failover() instanceof AwaitingPromotion a
         && a.chosen() == node
-        && !ctx.release.isFirst()
         && (error.startsWith("ERR") || error.startsWith("NOPERM"))) {
       tryAnother(ctx, primary, node);
       return;

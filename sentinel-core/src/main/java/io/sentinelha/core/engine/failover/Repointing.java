@@ -86,8 +86,7 @@ public final class Repointing {
    */
   private static boolean isWorthTellingFirst(
       Context ctx, WatchedPrimary primary, Reconfiguring stage, Agenda agenda) {
-    return !ctx.release.isFirst()
-        && primary.handover instanceof Handover.Promoting
+    return primary.handover instanceof Handover.Promoting
         && !primary.opinions().stream().allMatch(o -> hasHeard(ctx, o, stage, agenda))
         && !agenda.due(ctx.now, stage.since() + NEWS_MILLIS);
   }
@@ -109,7 +108,7 @@ public final class Repointing {
   private static void undone(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     DataNode promoted = stage.promoted();
     boolean restorable =
-        DemotedPrimary.followsNobody(ctx, primary, promoted) && promoted.link.canSend(1);
+        DemotedPrimary.followsNobody(primary, promoted) && promoted.link.canSend(1);
     primary.observer.saved();
     ctx.announce(Notices.primary(Level.WARNING, "+failover-end-undone", primary));
     finish(ctx, primary, stage);
@@ -207,7 +206,7 @@ public final class Repointing {
         ctx,
         new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch),
         primary.settings.renamedCommands());
-    if (node.reportedRole == Role.PRIMARY && !ctx.release.isFirst()) {
+    if (node.reportedRole == Role.PRIMARY) {
       node.askInfoNow(ctx, primary.settings); // Its last offset is gone once it has copied.
     } else {
       node.wantInfo();
@@ -227,7 +226,7 @@ public final class Repointing {
     primary.observer.switched(to);
     Switchover.ended(ctx, primary);
     primary.moveTo(to);
-    primary.node().hasLed = !ctx.release.isFirst(); // It said so when it was promoted.
+    primary.node().hasLed = true; // It said so when it was promoted.
   }
 
   /** A replica that is being pointed at the new primary reported. */

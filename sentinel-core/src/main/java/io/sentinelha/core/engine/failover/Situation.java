@@ -35,11 +35,11 @@ public final class Situation {
             primary.settings.downAfterMillis(),
             ctx.tuning.of(Period.PING_PERIOD),
             ctx.tuning.of(Period.INFO_PERIOD),
-            lineage(ctx, primary),
+            lineage(primary),
             node.keys.orElse(0) > 0,
             node.link.isRefused(),
             Long.MAX_VALUE,
-            continued(ctx, primary),
+            continued(primary),
             offsetFirst);
     boolean someCatchUp = primary.replicas().stream().anyMatch(r -> !r.recovery.isOver());
     return someCatchUp
@@ -51,9 +51,9 @@ public final class Situation {
    * The primary's history. It may have begun a new one since it last reported here, of which a
    * replica that went on to follow it tells.
    */
-  private static Optional<History> lineage(Context ctx, WatchedPrimary primary) {
+  private static Optional<History> lineage(WatchedPrimary primary) {
     Optional<History> reported = primary.node().history;
-    if (ctx.release.isFirst() || reported.isEmpty()) {
+    if (reported.isEmpty()) {
       return reported;
     }
     Optional<History> lost = primary.node().comeback.lost(primary);
@@ -70,10 +70,7 @@ public final class Situation {
   }
 
   /** The histories that those replicas go on from which can be asked. */
-  private static Set<String> continued(Context ctx, WatchedPrimary primary) {
-    if (ctx.release.isFirst()) {
-      return Set.of();
-    }
+  private static Set<String> continued(WatchedPrimary primary) {
     Set<String> all = new HashSet<>();
     for (DataNode replica : primary.replicas()) {
       replica

@@ -27,9 +27,6 @@ final class Turns {
    * primary down later, or not at all.
    */
   static long othersFirst(Context ctx, WatchedPrimary primary) {
-    if (ctx.release.isFirst()) {
-      return 0;
-    }
     Comparator<String> order = order(primary.name);
     long before =
         primary.opinions().stream()

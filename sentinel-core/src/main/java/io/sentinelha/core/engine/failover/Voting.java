@@ -99,7 +99,7 @@ public final class Voting {
       if (!candidate.equals(ctx.myId)) {
         Election.supersededBy(ctx, primary, candidate, asked);
       }
-      if (isOurs && !primary.isDown() && !ctx.release.isFirst()) {
+      if (isOurs && !primary.isDown()) {
         Standby.begin(primary, candidate, asked);
       }
       primary.observer.voted(candidate, asked);

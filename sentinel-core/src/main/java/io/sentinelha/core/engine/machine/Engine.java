@@ -293,8 +293,8 @@ public final class Engine {
       node.link.opened(ctx, e.kind(), e.localHost());
       if (e.kind() == ChannelKind.COMMAND) {
         node.connectionRenewed();
-        node.hello.by(ctx.release.isFirst() ? ctx.now : ctx.now + SUBSCRIBING_MILLIS);
-      } else if (!ctx.release.isFirst()) {
+        node.hello.by(ctx.now + SUBSCRIBING_MILLIS);
+      } else {
         node.hello.want(); // Who says hello last hears the answers of all others.
       }
       node.primary.touch();

@@ -196,8 +196,7 @@ final class Operations {
   void relieve(DataNode node, Farewell farewell) {
     WatchedPrimary primary = node.primary;
     boolean isMeant =
-        !ctx.release.isFirst()
-            && farewell.supervisor().equals(ctx.myId)
+        farewell.supervisor().equals(ctx.myId)
             && farewell.primaryName().equals(primary.name)
             && node == primary.node();
     if (isMeant && ctx.mayLead() && !isBusy(primary)) {

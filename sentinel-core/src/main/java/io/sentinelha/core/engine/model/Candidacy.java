@@ -13,11 +13,6 @@ import java.util.Optional;
  */
 public final class Candidacy {
 
-  /** Within which the first release drew the moment of a start. */
-  private static final int FIRST_SPREAD_MILLIS = 40;
-
-  private static final long SPLIT_STEP_MILLIS = 50;
-  private static final long SPLIT_MAX_MILLIS = 2_000;
   private static final long RETRY_BASE_MILLIS = 500;
   private static final long RETRY_MAX_MILLIS = 30_000;
   private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;
@@ -34,7 +29,7 @@ public final class Candidacy {
   private long votedAt = Times.NEVER;
 
   /**
-   * Whether to stand now. The first call of a crisis draws the moment.
+   * Whether to stand now.
    *
    * @param leaderIsDown whether the candidate last voted for is itself down
    * @param othersFirst for how long others are let go first
@@ -45,8 +40,7 @@ public final class Candidacy {
       return false;
     }
     if (plannedAt == Times.NEVER) {
-      int spread = ctx.release.isFirst() ? ctx.random.nextInt(FIRST_SPREAD_MILLIS) : 0;
-      plannedAt = Math.max(ctx.now, notBefore) + spread;
+      plannedAt = Math.max(ctx.now, notBefore);
     }
     return agenda.due(ctx.now, plannedAt + othersFirst);
   }
@@ -97,22 +91,10 @@ public final class Candidacy {
     votedFor = Optional.empty();
   }
 
-  /**
-   * Nobody won because the votes were split. The candidates saw each other's votes, so they can
-   * stand again one after the other instead of at random; the distance grows if that is not enough
-   * for a vote to be saved and heard.
-   *
-   * @param rank this candidate's place among those that were voted for; from 0
-   */
-  public void split(Context ctx, int rank) {
-    if (ctx.release.isFirst()) {
-      long step = Math.min(SPLIT_MAX_MILLIS, SPLIT_STEP_MILLIS << Math.min(splits, 6));
-      notBefore = ctx.now + rank * step + ctx.random.nextLong(step / 4);
-      plannedAt = notBefore;
-    } else {
-      notBefore = ctx.now;
-      plannedAt = Times.NEVER;
-    }
+  /** The votes were split: the next election may start at once, subject to the usual stagger. */
+  public void split(long now) {
+    notBefore = now;
+    plannedAt = Times.NEVER;
     splits++;
   }
 
@@ -141,9 +123,7 @@ public final class Candidacy {
     failures = archive.small(failures);
     votedFor = archive.optional(String.class, votedFor);
     votedAt = archive.number(votedAt);
-    if (archive.form() >= 2) {
-      lackedReplicaAt = archive.number(lackedReplicaAt);
-    }
+    lackedReplicaAt = archive.number(lackedReplicaAt);
   }
 
   /** The primary is not objectively down any more: plans are void, what was learnt is not. */

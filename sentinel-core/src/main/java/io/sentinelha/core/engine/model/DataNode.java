@@ -215,7 +215,7 @@ public final class DataNode {
 
   /** Asks for INFO now, behind what was just sent, even if an earlier question is still open. */
   public void askInfoNow(Context ctx, PrimarySettings settings) {
-    if (infoInFlight && !ctx.release.isFirst()) {
+    if (infoInFlight) {
       earlierInfos++;
     }
     firstOpenInfoAt = infoInFlight ? firstOpenInfoAt : ctx.now;
@@ -400,10 +400,8 @@ public final class DataNode {
     upSince = archive.number(upSince);
     restartedAt = archive.number(restartedAt);
     scriptKillSent = archive.flag(scriptKillSent);
-    if (archive.form() >= 2) {
-      fencedUntil = archive.number(fencedUntil);
-      fenceHeldSince = archive.number(fenceHeldSince);
-    }
+    fencedUntil = archive.number(fencedUntil);
+    fenceHeldSince = archive.number(fenceHeldSince);
   }
 
   private void passRequests(Archive archive) {
@@ -431,29 +429,27 @@ public final class DataNode {
     offset = archive.number(offset);
     announced = archive.flag(announced);
     refusesEmpty = archive.flag(refusesEmpty);
-    if (archive.form() >= 2) {
-      keepsMore = archive.flag(keepsMore);
-      firstOpenInfoAt = archive.number(firstOpenInfoAt);
-      infoMadeSince = archive.number(infoMadeSince);
-      rank = archive.optional(Rank.class, rank);
-      keepsMoreSince = archive.number(keepsMoreSince);
-      isIncomplete = archive.flag(isIncomplete);
-      isLoading = archive.flag(isLoading);
-      isInCluster = archive.flag(isInCluster);
-      keys = archive.value(OptionalLong.class, keys);
-      hasFollowed = archive.flag(hasFollowed);
-      hasBeenItsReplica = archive.flag(hasBeenItsReplica);
-      hasLed = archive.flag(hasLed);
-      lastLoadingAt = archive.number(lastLoadingAt);
-      mending.pass(archive);
-      recovery.pass(archive);
-      earlierInfos = archive.small(earlierInfos);
-      attached = archive.list(Endpoint.class, attached);
-      cutOff.pass(archive);
-      comeback.pass(archive);
-      refusedPromotion = archive.flag(refusedPromotion);
-      isLongUp = archive.flag(isLongUp);
-    }
+    keepsMore = archive.flag(keepsMore);
+    firstOpenInfoAt = archive.number(firstOpenInfoAt);
+    infoMadeSince = archive.number(infoMadeSince);
+    rank = archive.optional(Rank.class, rank);
+    keepsMoreSince = archive.number(keepsMoreSince);
+    isIncomplete = archive.flag(isIncomplete);
+    isLoading = archive.flag(isLoading);
+    isInCluster = archive.flag(isInCluster);
+    keys = archive.value(OptionalLong.class, keys);
+    hasFollowed = archive.flag(hasFollowed);
+    hasBeenItsReplica = archive.flag(hasBeenItsReplica);
+    hasLed = archive.flag(hasLed);
+    lastLoadingAt = archive.number(lastLoadingAt);
+    mending.pass(archive);
+    recovery.pass(archive);
+    earlierInfos = archive.small(earlierInfos);
+    attached = archive.list(Endpoint.class, attached);
+    cutOff.pass(archive);
+    comeback.pass(archive);
+    refusedPromotion = archive.flag(refusedPromotion);
+    isLongUp = archive.flag(isLongUp);
   }
 
   private void passTasks(Archive archive) {

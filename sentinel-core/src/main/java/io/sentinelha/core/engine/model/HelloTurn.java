@@ -19,9 +19,9 @@ public final class HelloTurn {
     return dueAt;
   }
 
-  public void sent(Context ctx) {
+  public void sent() {
     inFlight = true;
-    dueAt = ctx.release.isFirst() ? dueAt : Times.ONCE_ANSWERED;
+    dueAt = Times.ONCE_ANSWERED;
   }
 
   /** The next look says hello at once. */
@@ -38,7 +38,7 @@ public final class HelloTurn {
   public long answered(Context ctx, long period) {
     inFlight = false;
     long next = ctx.now + period;
-    dueAt = ctx.release.isFirst() ? next : Math.min(next, dueAt); // News came meanwhile.
+    dueAt = Math.min(next, dueAt); // News came meanwhile.
     return dueAt;
   }
 

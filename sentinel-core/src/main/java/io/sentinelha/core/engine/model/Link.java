@@ -115,7 +115,7 @@ public final class Link {
             close(ctx, channel);
           }
           // Whoever takes none takes no other.
-          if (command.isOpen() || ctx.release.isFirst()) {
+          if (command.isOpen()) {
             open(ctx, channel, target, agenda);
           }
         });
@@ -166,7 +166,7 @@ public final class Link {
             && agenda.due(ctx.now, unansweredSince + half + lag)
             && agenda.due(ctx.now, lastReply + half + lag);
     if (stuck && renewAt == Times.NEVER) {
-      renewAt = ctx.release.isFirst() ? ctx.now : ctx.storm.nextRenewal(ctx.now);
+      renewAt = ctx.storm.nextRenewal(ctx.now);
     }
     if (stuck && agenda.due(ctx.now, renewAt)) {
       close(ctx, command);
@@ -294,14 +294,12 @@ public final class Link {
 
   /** Whether it is time for a ping that is not the first on its connection. */
   public boolean isNextPingDue(Context ctx, long period) {
-    return !ctx.release.isFirst()
-        && lastPingSent != Times.NEVER
-        && ctx.now >= Pace.nextPing(ctx, lastPingSent, period);
+    return lastPingSent != Times.NEVER && ctx.now >= Pace.nextPing(ctx, lastPingSent, period);
   }
 
   /** Something is sent that whoever answers pings answers at once. */
   public void asksLikePing(Context ctx) {
-    if (!ctx.release.isFirst() && lastPingSent != Times.NEVER) {
+    if (lastPingSent != Times.NEVER) {
       lastPingSent = ctx.now;
       unansweredSince = unansweredSince == Times.NEVER ? ctx.now : unansweredSince;
     }
@@ -313,9 +311,6 @@ public final class Link {
    * says nothing for it.
    */
   public void answeredLikePing(Context ctx, boolean accepted) {
-    if (ctx.release.isFirst()) {
-      return;
-    }
     if (accepted && lastReply <= lastValidReply) {
       pingAnswered(ctx.now, Event.PingReply.PONG);
     } else {
@@ -419,14 +414,10 @@ public final class Link {
     lastReply = archive.number(lastReply);
     refusedSince = archive.number(refusedSince);
     lastRefusal = archive.number(lastRefusal);
-    if (archive.form() >= 2) {
-      lockedOutOn = archive.number(lockedOutOn);
-      untried = archive.flag(untried);
-      brokenAt = archive.number(brokenAt);
-      renewAt = archive.number(renewAt);
-    } else {
-      untried = false;
-    }
+    lockedOutOn = archive.number(lockedOutOn);
+    untried = archive.flag(untried);
+    brokenAt = archive.number(brokenAt);
+    renewAt = archive.number(renewAt);
   }
 
   /** Whether the other end answers, but with a demand to log in. */

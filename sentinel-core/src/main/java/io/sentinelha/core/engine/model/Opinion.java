@@ -187,11 +187,9 @@ public final class Opinion {
     askedOfFormer = archive.flag(askedOfFormer);
     voteAskedIn = archive.number(voteAskedIn);
     hello.pass(archive);
-    if (archive.form() >= 2) {
-      metAt = archive.number(metAt);
-      askBy = archive.number(askBy);
-      pause.pass(archive);
-    }
+    metAt = archive.number(metAt);
+    askBy = archive.number(askBy);
+    pause.pass(archive);
   }
 
   /** The primary moved: what was said about the old one is void. */

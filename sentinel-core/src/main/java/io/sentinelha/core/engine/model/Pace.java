@@ -65,7 +65,7 @@ public final class Pace {
   private static long hello(Context ctx, int addressees, int mostPeriods) {
     long usual = ctx.tuning.of(Period.PUBLISH_PERIOD);
     long many = (long) addressees * HELLO_MILLIS_FOR_EACH;
-    return ctx.release.isFirst() ? usual : Math.max(usual, Math.min(mostPeriods * usual, many));
+    return Math.max(usual, Math.min(mostPeriods * usual, many));
   }
 
   /**

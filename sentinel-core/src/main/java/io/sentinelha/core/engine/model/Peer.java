@@ -60,13 +60,11 @@ public final class Peer extends Sleeper {
     LinkId id = archive.value(LinkId.class, given.map(p -> p.link.id).orElse(LinkId.NONE));
     Peer peer = given.orElseGet(() -> new Peer(ctx, runId, address, id));
     peer.link.pass(archive);
-    if (archive.form() >= 2) {
-      peer.isOurKind = archive.flag(peer.isOurKind);
-      peer.kindAsked = archive.flag(peer.kindAsked);
-      peer.kindAskedAt = archive.number(peer.kindAskedAt);
-      peer.abstains = archive.flag(peer.abstains);
-      peer.isPlain = archive.flag(peer.isPlain);
-    }
+    peer.isOurKind = archive.flag(peer.isOurKind);
+    peer.kindAsked = archive.flag(peer.kindAsked);
+    peer.kindAskedAt = archive.number(peer.kindAskedAt);
+    peer.abstains = archive.flag(peer.abstains);
+    peer.isPlain = archive.flag(peer.isPlain);
     ctx.timers.pass(archive, peer);
     return peer;
   }
@@ -113,8 +111,7 @@ public final class Peer extends Sleeper {
   /** Asks of which kind it is; one of ours is asked again whether it can vote. */
   public void askKind(Agenda agenda) {
     long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
-    boolean mayHaveNews =
-        isOurKind && !ctx.release.isFirst() && agenda.due(ctx.now, kindAskedAt + infoPeriod);
+    boolean mayHaveNews = isOurKind && agenda.due(ctx.now, kindAskedAt + infoPeriod);
     if ((!kindAsked || mayHaveNews) && link.canSend(references())) {
       kindAsked = true;
       kindAskedAt = ctx.now;

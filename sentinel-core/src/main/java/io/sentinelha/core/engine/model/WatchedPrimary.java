@@ -147,19 +147,17 @@ public final class WatchedPrimary extends Sleeper {
     guardUnsatisfied = archive.flag(guardUnsatisfied);
     durable = archive.optional(DurableState.Primary.class, durable);
     observer.pass(archive);
-    if (archive.form() >= 2) {
-      Handover planned = archive.value(Handover.class, handover);
-      handover = planned instanceof Handover.None ? Handover.NONE : planned;
-      quietUntil = archive.number(quietUntil);
-      lookedAt = archive.number(lookedAt);
-      conductor = archive.optional(String.class, conductor);
-      switchover = archive.optional(SwitchoverOrder.class, switchover);
-      pause = archive.value(FailoverPause.class, pause);
-      pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
-      movedAt = archive.number(movedAt);
-      isHeldBack = archive.flag(isHeldBack);
-      standby = archive.optional(SwitchoverVote.class, standby);
-    }
+    Handover planned = archive.value(Handover.class, handover);
+    handover = planned instanceof Handover.None ? Handover.NONE : planned;
+    quietUntil = archive.number(quietUntil);
+    lookedAt = archive.number(lookedAt);
+    conductor = archive.optional(String.class, conductor);
+    switchover = archive.optional(SwitchoverOrder.class, switchover);
+    pause = archive.value(FailoverPause.class, pause);
+    pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
+    movedAt = archive.number(movedAt);
+    isHeldBack = archive.flag(isHeldBack);
+    standby = archive.optional(SwitchoverVote.class, standby);
     ctx.timers.pass(archive, this);
   }
 
@@ -261,8 +259,7 @@ public final class WatchedPrimary extends Sleeper {
    * Nodes#servesAnother}. To mend its role would erase the stranger's data.
    */
   public boolean hasLostToAnother(DataNode replica) {
-    return !ctx.release.isFirst()
-        && !(replica.reportedRole == Role.REPLICA
+    return !(replica.reportedRole == Role.REPLICA
             && replica.follows.equals(Optional.of(node().address)))
         && (ctx.names.isGone(replica.address) || registry.servesAnother(replica));
   }
@@ -356,7 +353,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Of two addresses of one process, the one stays that is the primary's or that it lists. */
   public void forgetAliasOf(DataNode reporting) {
-    if (activeFailover().isPresent() || handover != Handover.NONE || ctx.release.isFirst()) {
+    if (activeFailover().isPresent() || handover != Handover.NONE) {
       return;
     }
     for (DataNode other : nodes()) {
@@ -441,9 +438,7 @@ public final class WatchedPrimary extends Sleeper {
   public void moveTo(Endpoint to, Peer by) {
     moveTo(to);
     conductor = Optional.of(by.runId);
-    if (!ctx.release.isFirst()) {
-      replicas.values().forEach(r -> r.followsSince = ctx.now);
-    }
+    replicas.values().forEach(r -> r.followsSince = ctx.now);
   }
 
   /** Whether a majority must agree to the failover although it was ordered. */

@@ -50,9 +50,7 @@ public final class DownDetection {
       ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
       if (node == primary.node()) {
         cause.ifPresent(primary.observer::down);
-        if (!ctx.release.isFirst()) {
-          ctx.storm.oneMore();
-        }
+        ctx.storm.oneMore();
         onPrimaryDown(ctx, primary);
       }
     } else if (!down && node.isDown()) {
@@ -71,7 +69,7 @@ public final class DownDetection {
    */
   private static void onPrimaryDown(Context ctx, WatchedPrimary primary) {
     primary.opinions().forEach(Opinion::wantAsk);
-    if (ctx.release.isFirst() || primary.replicas().size() <= MOST_ASKED_EARLY) {
+    if (primary.replicas().size() <= MOST_ASKED_EARLY) {
       primary.replicas().forEach(DataNode::wantInfo);
     }
   }
@@ -90,7 +88,7 @@ public final class DownDetection {
       return Optional.of(Cause.REFUSED);
     }
     boolean isReplaced = // It was told to follow, and does.
-        !ctx.release.isFirst() && primary.failover() instanceof Failover.Reconfiguring;
+        primary.failover() instanceof Failover.Reconfiguring;
     if (!isReplaced && actsAsReplica(ctx, node, downAfter, agenda)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
@@ -111,7 +109,7 @@ public final class DownDetection {
     if (!link.isSilent()) {
       return false;
     }
-    long lag = wasDown && !ctx.release.isFirst() ? 0 : ctx.hearing.lag(ctx.now);
+    long lag = wasDown ? 0 : ctx.hearing.lag(ctx.now);
     if (link.silence(ctx.now - lag) > downAfter) {
       return true;
     }

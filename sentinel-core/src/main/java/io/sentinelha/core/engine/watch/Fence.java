@@ -42,8 +42,7 @@ final class Fence {
    * configuration is the newest.
    */
   private static boolean isOutdated(Context ctx, WatchedPrimary primary, DataNode node) {
-    if (ctx.release.isFirst()
-        || !node.returnedInRole
+    if (!node.returnedInRole
         || node.lastDownAt == Times.NEVER
         || node.beingPromoted
         || primary.isDown()

@@ -71,13 +71,13 @@ public final class Reports {
                 ctx.announce(Notices.node(Level.NOTICE, "+reboot", primary, node));
                 node.restartedAt =
                     primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER;
-                if (node == primary.node() && !ctx.release.isFirst()) {
+                if (node == primary.node()) {
                   node.comeback.begin(node, info);
                 }
                 if (node == primary.node()) {
                   // They know whether it has come back with all its data.
                   primary.replicas().forEach(DataNode::wantInfo);
-                } else if (!ctx.release.isFirst()) {
+                } else {
                   node.recovery.begin(ctx.now);
                   primary.node().wantInfo();
                 }

@@ -78,9 +78,6 @@ public final class Upkeep {
           agenda);
       // The report goes first: a ping is answered at any time, a report may decide something.
       node.askInfo(ctx, infoPeriod(primary, node), settings, agenda);
-      if (ctx.release.isFirst()) {
-        node.link.ping(ctx, pingPeriod, 1, agenda);
-      }
       boolean takesNone = Handover.silences(primary, node) || node.fencedUntil > ctx.now;
       if (!isQuiet && !takesNone) {
         hello.ifPresent(h -> sayHello(node, h, pingPeriod, agenda));
@@ -108,7 +105,7 @@ public final class Upkeep {
       if (Pace.hello(ctx, nodes.count()) > pingPeriod) { // Else no ping would ever be sent.
         node.link.asksLikePing(ctx);
       }
-      node.hello.sent(ctx);
+      node.hello.sent();
       node.link.send(ctx, hello.to(node.link), node.primary.settings.renamedCommands());
     }
   }
@@ -117,7 +114,7 @@ public final class Upkeep {
     Peer peer = opinion.peer;
     boolean possible = opinion.hello.isFree() && peer.link.canSend(peer.references());
     if (possible && agenda.due(ctx.now, opinion.hello.dueAt())) {
-      opinion.hello.sent(ctx);
+      opinion.hello.sent();
       peer.link.send(ctx, hello.to(peer.link), opinion.primary().settings.renamedCommands());
     }
   }
@@ -130,7 +127,7 @@ public final class Upkeep {
     if (node == primary.node()) {
       boolean wasToldNow =
           primary.quietUntil != Times.NEVER && ctx.now < primary.quietUntil + UNHEARD_MILLIS;
-      if (wasToldNow && !ctx.release.isFirst()) {
+      if (wasToldNow) {
         return INFO_RECONFIGURING_MILLIS; // Who has not heard of the switch may undo it.
       }
       boolean urgent = primary.settings.enforcedGuard().isOn() || node.reportedRole == Role.REPLICA;
