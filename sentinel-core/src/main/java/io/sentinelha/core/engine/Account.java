@@ -231,10 +231,10 @@ public record Account(
     }
 
     public enum Source {
-      NOTHING("the former primary never reported an offset"),
-      LAST_REPORT("the former primary's last report before the promotion"),
-      OTHER_REPLICA("a replica that had come further than the former primary's last report"),
-      REPORT_AFTERWARDS("the former primary's own report after the promotion");
+      NOTHING("the former master never reported an offset"),
+      LAST_REPORT("the former master's last report before the promotion"),
+      OTHER_REPLICA("a replica that had come further than the former master's last report"),
+      REPORT_AFTERWARDS("the former master's own report after the promotion");
 
       private final String text;
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.engine.Account;
-import io.sentinelha.core.engine.Wording;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -38,7 +37,7 @@ final class AccountJson {
     json.put("standing", word(account.standing()));
     json.put("cause", word(account.cause()));
     json.put("outcome", word(account.outcome()));
-    json.put("reason", Wording.shown(account.reason()));
+    json.put("reason", account.reason());
     json.put("from", account.from().toString());
     json.put("to", account.to().map(Object::toString).orElse(null));
     json.put("leader", account.leader().orElse(null));
@@ -66,7 +65,7 @@ final class AccountJson {
       json.put("at", time(moment.at()));
       json.put("what", word(moment.what()));
       json.put("subject", moment.subject());
-      json.put("details", Wording.shown(moment.details()));
+      json.put("details", moment.details());
     }
     return all;
   }
@@ -90,7 +89,7 @@ final class AccountJson {
       ObjectNode json = all.addObject();
       json.put("replica", verdict.replica().toString());
       json.put("judgement", word(verdict.judgement()));
-      json.put("reason", Wording.shown(verdict.reason()));
+      json.put("reason", verdict.reason());
     }
     return all;
   }

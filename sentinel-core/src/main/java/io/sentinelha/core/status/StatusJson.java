@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
-import io.sentinelha.core.engine.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -107,7 +106,7 @@ public final class StatusJson {
           .put("agoMillis", now - moment.at())
           .put("what", word(moment.what()))
           .put("subject", moment.subject())
-          .put("details", Wording.shown(moment.details()));
+          .put("details", moment.details());
     }
   }
 
@@ -141,7 +140,7 @@ public final class StatusJson {
                     .put("severity", word(finding.severity()))
                     .put("code", finding.code())
                     .put("subject", finding.subject())
-                    .put("text", Wording.shown(finding.text()))
+                    .put("text", finding.text())
                     .put("forMillis", age(finding.since()))
                     .put("remedy", finding.remedy()));
   }

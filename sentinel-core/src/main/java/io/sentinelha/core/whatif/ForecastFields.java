@@ -1,6 +1,5 @@
 package io.sentinelha.core.whatif;
 
-import io.sentinelha.core.engine.Wording;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +15,7 @@ public final class ForecastFields {
     put(all, "ip", f.address().host());
     put(all, "port", f.address().port());
     put(all, "outcome", f.outcome().word());
-    put(all, "headline", Wording.shown(f.headline()));
+    put(all, "headline", f.headline());
     put(all, "promoted", f.promoted().map(Object::toString).orElse(""));
     put(all, "agreeing", f.agreeing());
     put(all, "quorum", f.quorum());
@@ -48,7 +47,7 @@ public final class ForecastFields {
     put(all, "ip", replica.address().host());
     put(all, "port", replica.address().port());
     put(all, "verdict", replica.judgement().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    put(all, "text", Wording.shown(replica.reason()));
+    put(all, "text", replica.reason());
     put(all, "slave-priority", replica.priority());
     put(all, "slave-repl-offset", replica.offset());
     return all;

@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.Farewell;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.WhatIf;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ final class PauseTest {
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(10_000);
   private static final long PAUSE_MILLIS = 20_000;
+  private static final String REASON = "new switch in the primary data centre";
 
   private final List<Reply> replies = new ArrayList<>();
 
@@ -42,7 +44,7 @@ final class PauseTest {
   private void order(World world, int supervisor, long millis) {
     world
         .supervisor(supervisor)
-        .ask(id -> new Event.PauseFailovers(id, PRIMARY, millis, 0, 0, "new racks"), replies::add);
+        .ask(id -> new Event.PauseFailovers(id, PRIMARY, millis, 0, 0, REASON), replies::add);
     world.run(500);
   }
 
@@ -84,7 +86,7 @@ final class PauseTest {
         .flatExtracting(Account::timeline)
         .filteredOn(moment -> moment.what() == Account.What.HELD_BACK)
         .extracting(Account.Moment::details)
-        .contains("paused by an operator: new racks");
+        .contains("paused by an operator: " + REASON);
   }
 
   @ParameterizedTest
@@ -162,6 +164,22 @@ final class PauseTest {
     world.run(PAUSE_MILLIS - 1_000); // It will be over when the silence is long enough.
     assertThat(isPaused(world, 1)).isTrue();
     assertThat(forecast(world)).isEqualTo(Forecast.Outcome.PROMOTION);
+  }
+
+  @Test
+  void statusShowsTheReasonAsTheOperatorTypedIt() {
+    World world = acquainted(1, SETTINGS);
+    order(world, 1, PAUSE_MILLIS);
+    Supervisor asked = world.supervisor(1);
+
+    String status =
+        StatusJson.of(
+            asked.view(),
+            List.of(asked.primary(PRIMARY)),
+            asked.localNow(),
+            new StatusJson.Surroundings("test", 0, List.of()));
+
+    assertThat(status).contains(REASON);
   }
 
   private static Forecast.Outcome forecast(World world) {

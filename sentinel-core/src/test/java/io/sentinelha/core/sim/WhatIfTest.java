@@ -362,7 +362,7 @@ final class WhatIfTest {
 
     Forecast forecast = forecast(world, world.supervisor(1));
 
-    assertThat(reasons(forecast).get(replica.address)).doesNotContain("not this primary's");
+    assertThat(reasons(forecast).get(replica.address)).doesNotContain("not this master's");
     world.until("it takes over", replica::isPrimary, 60_000);
   }
 

@@ -102,7 +102,7 @@ public final class Chronicle implements FailoverObserver {
     if (!crisis.isQuiet()) {
       crisis(What.UP_AGAIN, ctx.myId, "");
       if (primary.activeFailover().isEmpty()) {
-        close("the primary answers again");
+        close("the master answers again");
       }
     }
   }
@@ -259,7 +259,7 @@ public final class Chronicle implements FailoverObserver {
   @Override
   public void promoted(DataNode chosen) {
     to = Optional.of(chosen.address);
-    note(What.PROMOTED, chosen.address, "reports that it is a primary");
+    note(What.PROMOTED, chosen.address, "reports that it is a master");
     aftermath.count(countLoss(chosen.address));
   }
 

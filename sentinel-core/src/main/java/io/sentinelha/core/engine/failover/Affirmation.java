@@ -153,6 +153,6 @@ public final class Affirmation {
     primary.switchover = Optional.empty();
     primary.enter(Failover.IDLE);
     primary.candidacy.crisisOver();
-    primary.observer.aborted("the primary stays, in a newer epoch");
+    primary.observer.aborted("the master stays, in a newer epoch");
   }
 }

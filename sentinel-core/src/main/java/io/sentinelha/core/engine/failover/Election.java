@@ -134,7 +134,7 @@ public final class Election {
       return;
     }
     if (!electing.forced() && !primary.isObjectivelyDown()) {
-      notElected(ctx, primary, "too few still agree that the primary is down");
+      notElected(ctx, primary, "too few still agree that the master is down");
       return;
     }
     Optional<Restraint> restraint = Restraints.of(ctx, primary);

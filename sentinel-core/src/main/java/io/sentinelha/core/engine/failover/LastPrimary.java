@@ -55,7 +55,7 @@ final class LastPrimary {
     return firstBack.isPresent() && ctx.now < until
         ? Optional.of(
             new Restraint(
-                until, "all were down, and the primary, which may have newer data, is not back yet"))
+                until, "all were down, and the master, which may have newer data, is not back yet"))
         : Optional.empty();
   }
 

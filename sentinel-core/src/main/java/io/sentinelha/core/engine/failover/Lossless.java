@@ -70,7 +70,7 @@ public final class Lossless {
     }
     return "acknowledged writes may be missing: "
         + cutOff
-        + " replicas could be cut off from the primary, "
+        + " replicas could be cut off from the master, "
         + needed(primary)
         + " are needed";
   }

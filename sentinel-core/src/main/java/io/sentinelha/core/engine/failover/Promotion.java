@@ -79,7 +79,7 @@ public final class Promotion {
           ctx,
           primary,
           "-failover-abort-not-elected",
-          "too few still agree that the primary is down");
+          "too few still agree that the master is down");
       return;
     }
     if (!selecting.forced() && DemotedPrimary.isNamedByMistake(ctx, primary)) {
@@ -93,7 +93,7 @@ public final class Promotion {
     if (mayRestore
         && DemotedPrimary.followsNobody(primary, primary.node())
         && DemotedPrimary.livesAsReplica(ctx, primary)) {
-      restore(ctx, primary, "the primary still has its data, and is told to be one again");
+      restore(ctx, primary, "the master still has its data, and is told to be one again");
       return;
     }
     if (!Lossless.isReady(ctx, primary, selecting, agenda)) {
@@ -180,7 +180,7 @@ public final class Promotion {
           Notices.primary(
               Level.WARNING, "+monitors-slave", primary, " of " + Notices.words(other)));
     } else if (DemotedPrimary.livesAsReplica(ctx, primary)) {
-      restore(ctx, primary, why + "; the primary is told to be one again");
+      restore(ctx, primary, why + "; the master is told to be one again");
     } else {
       abort(ctx, primary, "-failover-abort-no-good-slave", why);
     }
@@ -275,7 +275,7 @@ public final class Promotion {
           "-failover-abort-slave-timeout",
           awaiting.chosen().isDown()
               ? "the chosen replica went down"
-              : "the chosen replica did not become a primary in time");
+              : "the chosen replica did not become a master in time");
     }
   }
 

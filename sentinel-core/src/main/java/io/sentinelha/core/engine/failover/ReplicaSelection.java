@@ -46,12 +46,12 @@ public final class ReplicaSelection {
     PRIORITY_ZERO("priority 0: never to be promoted"),
     LOADING("reading its data from disk"),
     IN_CLUSTER("in cluster mode, where no server can be told whom to follow"),
-    ALIAS("its address leads to the primary itself"),
+    ALIAS("its address leads to the master itself"),
     INFO_TOO_OLD("its last report is too old"),
-    LINK_DOWN_TOO_LONG("without its primary for too long"),
-    FOREIGN_DATA("never synchronised, and its data is not this primary's"),
-    NO_DATA("came back without data, and the primary had some"),
-    OLDER_DATA("came back with older data, and the primary may still have its own");
+    LINK_DOWN_TOO_LONG("without its master for too long"),
+    FOREIGN_DATA("never synchronised, and its data is not this master's"),
+    NO_DATA("came back without data, and the master had some"),
+    OLDER_DATA("came back with older data, and the master may still have its own");
 
     private final String text;
 

@@ -73,7 +73,7 @@ public final class Verdicts {
       case OLDER_DATA ->
           ": offset "
               + replica.offset
-              + "; the primary had "
+              + "; the master had "
               + c.lineage().map(History::offset).orElse(0L)
               + " and has been silent for "
               + c.primaryDownMillis()
@@ -81,7 +81,7 @@ public final class Verdicts {
       case FOREIGN_DATA ->
           ": it has stream "
               + replica.history.map(h -> brief(h.id())).orElse("?")
-              + ", the primary's is "
+              + ", the master's is "
               + c.lineage().map(h -> brief(h.id())).orElse("?");
     };
   }
@@ -130,14 +130,14 @@ public final class Verdicts {
 
   private static String lineage(DataNode replica, Circumstances c) {
     if (replica.isIncomplete) {
-      return "lacks what a command of the primary did that it cannot run";
+      return "lacks what a command of the master did that it cannot run";
     }
     return switch (ReplicaSelection.doubt(replica, c)) {
-      case -1 -> "has data that the primary came back without";
-      case 0 -> "has the primary's data";
-      case 1 -> "has the primary's data, but was not synchronised since it started";
-      case 2 -> "has data from before the primary's last promotion";
-      default -> "not certain that it has the primary's data";
+      case -1 -> "has data that the master came back without";
+      case 0 -> "has the master's data";
+      case 1 -> "has the master's data, but was not synchronised since it started";
+      case 2 -> "has data from before the master's last promotion";
+      default -> "not certain that it has the master's data";
     };
   }
 

@@ -112,7 +112,7 @@ final class VerdictsTest {
                 }))
         .isEqualTo(
             text(told, Exclusion.FOREIGN_DATA)
-                + ": it has stream feedbeef, the primary's is abcdef01");
+                + ": it has stream feedbeef, the master's is abcdef01");
     assertThat(
             reason(
                 r -> {
@@ -124,7 +124,7 @@ final class VerdictsTest {
     assertThat(reason(r -> r.linkDownMillis = -1_000))
         .isEqualTo(
             text(told, Exclusion.OLDER_DATA)
-                + ": offset 800; the primary had 900 and has been silent for 2000 ms");
+                + ": offset 800; the master had 900 and has been silent for 2000 ms");
     primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
     assertThat(reason(r -> primary.node().runId = r.runId)).isEqualTo(text(told, Exclusion.ALIAS));
     assertThat(told).containsExactlyInAnyOrder(Exclusion.values());
@@ -190,7 +190,7 @@ final class VerdictsTest {
     assertThat(verdicts().get(0).replica()).isEqualTo(incomplete.address);
     replica(r -> {});
     assertThat(passedOver())
-        .startsWith("lacks what a command of the primary did that it cannot run");
+        .startsWith("lacks what a command of the master did that it cannot run");
   }
 
   @Test
@@ -203,7 +203,7 @@ final class VerdictsTest {
               r.history = Optional.of(new History("feedbeef99", "", 5, -1));
             });
     assertThat(verdicts().get(0).replica()).isEqualTo(keeper.address);
-    assertThat(verdicts().get(0).reason()).contains("that the primary came back without");
+    assertThat(verdicts().get(0).reason()).contains("that the master came back without");
   }
 
   private static String text(Set<Exclusion> told, Exclusion which) {
@@ -219,7 +219,7 @@ final class VerdictsTest {
     assertThat(chosen.replica()).isEqualTo(best.address);
     assertThat(chosen.judgement()).isEqualTo(Judgement.CHOSEN);
     assertThat(chosen.reason())
-        .isEqualTo("has the primary's data, priority 10, offset 800, report 20 ms old");
+        .isEqualTo("has the master's data, priority 10, offset 800, report 20 ms old");
     assertThat(passedOver()).isEqualTo("priority 100, the chosen one has 10 (lower first)");
   }
 
@@ -248,7 +248,7 @@ final class VerdictsTest {
         });
     assertThat(passedOver())
         .isEqualTo(
-            "not certain that it has the primary's data; the chosen one: has the primary's data");
+            "not certain that it has the master's data; the chosen one: has the master's data");
   }
 
   @Test
