@@ -237,6 +237,15 @@ public final class Executor extends Dispatcher implements Execution {
   }
 
   @Override
+  public void timedOut(Client client, Runnable writeReply) {
+    if (gate == null) {
+      writeReply.run();
+    } else {
+      gate.timedOut(client, writeReply);
+    }
+  }
+
+  @Override
   public void runAll(Client client, List<Queued> queue) {
     Call inner =
         new Call(

@@ -15,4 +15,7 @@ public interface ReplyGate {
 
   /** It has ended, and its effects have been passed on. */
   void ended(Client client);
+
+  /** A client's wait for keys has timed out. This may happen inside another client's request. */
+  void timedOut(Client client, Runnable writeReply);
 }

@@ -129,8 +129,17 @@ public final class Blocking {
     if (wait != null) {
       server.updateTime();
       release(client);
-      wait.onTimeout().accept(client.reply());
+      replyToTimeout(client, wait);
       goOn(client);
+    }
+  }
+
+  /** After a wait for keys the reply reveals that they are empty; that of WAIT reveals no data. */
+  private void replyToTimeout(Client client, Wait wait) {
+    if (wait.keys().isEmpty()) {
+      wait.onTimeout().accept(client.reply());
+    } else {
+      executor.timedOut(client, () -> wait.onTimeout().accept(client.reply()));
     }
   }
 
@@ -154,7 +163,7 @@ public final class Blocking {
     }
     release(client);
     if (error == null) {
-      wait.onTimeout().accept(client.reply());
+      replyToTimeout(client, wait);
     } else {
       client.reply().error(error);
       wait.command().stats().ranOn(0, true);

@@ -69,6 +69,10 @@ public final class DataSession implements Session {
     return watchedChanged;
   }
 
+  public boolean isWatching() {
+    return !watched.isEmpty();
+  }
+
   /**
    * A watched key has changed, appeared or gone. One that had expired before it was watched and is
    * removed now was gone for the client already.

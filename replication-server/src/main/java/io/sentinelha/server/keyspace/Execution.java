@@ -16,6 +16,9 @@ public interface Execution {
   /** Runs a command of a client that was blocked; returns whether it has answered. */
   boolean rerun(Client client, Command command, Args args, byte @Nullable [] readyKey);
 
+  /** Writes the reply to a client whose wait for keys has timed out. */
+  void timedOut(Client client, Runnable writeReply);
+
   /** Runs the commands of a transaction. */
   void runAll(Client client, List<DataSession.Queued> queue);
 }

@@ -24,15 +24,18 @@ final class HeldReplies implements Outlet {
     private final long to;
     final long offset;
     final long deadlineMillis;
+    final boolean isRead;
     private byte[] instead = CONFIRMED;
     private boolean settled;
 
-    private Held(HeldReplies owner, long from, long to, long offset, long deadlineMillis) {
+    private Held(
+        HeldReplies owner, long from, long to, long offset, long deadlineMillis, boolean isRead) {
       this.owner = owner;
       this.from = from;
       this.to = to;
       this.offset = offset;
       this.deadlineMillis = deadlineMillis;
+      this.isRead = isRead;
     }
 
     HeldReplies owner() {
@@ -66,10 +69,21 @@ final class HeldReplies implements Outlet {
   private long runningFrom;
   private long writtenBefore;
 
-  HeldReplies(Client client) {
+  private HeldReplies(Client client) {
     this.client = client;
     client.reply().drain();
     first = client.reply().written();
+  }
+
+  /** Returns the client's instance, which is installed as its outlet at the first call. */
+  static HeldReplies of(Client client) {
+    HeldReplies held = client.attachment(HeldReplies.class);
+    if (held == null) {
+      held = new HeldReplies(client);
+      client.attach(HeldReplies.class, held);
+      client.outlet(held);
+    }
+    return held;
   }
 
   @Override
@@ -116,6 +130,11 @@ final class HeldReplies implements Outlet {
     return offset != writtenBefore;
   }
 
+  /** False if the current request has blocked, or if the client has turned replies off. */
+  boolean hasReply() {
+    return client.reply().written() != runningFrom;
+  }
+
   /** It has ended, and its reply need not wait. */
   void end() {
     undecided = false;
@@ -125,8 +144,9 @@ final class HeldReplies implements Outlet {
   }
 
   /** It has ended, and its reply waits until replicas have everything up to an offset. */
-  Held hold(long offset, long deadlineMillis) {
-    Held held = new Held(this, runningFrom, client.reply().written(), offset, deadlineMillis);
+  Held hold(long offset, long deadlineMillis, boolean isRead) {
+    Held held =
+        new Held(this, runningFrom, client.reply().written(), offset, deadlineMillis, isRead);
     boolean isFirst = waiting.isEmpty();
     waiting.add(held);
     undecided = false;

@@ -20,9 +20,9 @@ import java.util.Set;
 /**
  * sync-replicas: the reply to a write leaves when so many replicas have acknowledged it, or, if it
  * changed nothing, the write that made it so. A write that is not acknowledged in time stays
- * written; its client is told that nobody knows whether it would survive us. Requests that cannot
- * change data never wait, whatever they put into the stream: supervisors publish and ping on
- * connections of their own.
+ * written; its client is told that nobody knows whether it would survive us. Other requests wait
+ * only if {@link SyncedReads} requires it, whatever they put into the stream: supervisors publish
+ * and ping on connections of their own.
  */
 public final class SyncedWrites implements ReplyGate {
 
@@ -51,6 +51,7 @@ public final class SyncedWrites implements ReplyGate {
   private final History history;
   private final Ranking ranking;
   private final Unconfirmed unconfirmed = new Unconfirmed();
+  private final SyncedReads reads;
 
   /** Whether {@link #unconfirmed} knows the writes of this server as the master that it is. */
   private boolean counts;
@@ -89,6 +90,7 @@ public final class SyncedWrites implements ReplyGate {
     this.replicas = parts.replicas();
     this.ranking = parts.ranking();
     this.acks = acks;
+    this.reads = new SyncedReads(engine, settings);
   }
 
   /** The server has read its files, which may take long. */
@@ -157,6 +159,9 @@ public final class SyncedWrites implements ReplyGate {
     isAsStarted = false;
     counts = false;
     confirmed = 0;
+    if (engine.isReplica()) {
+      check(); // Fails held replies now: acknowledgements in a later term must not release them.
+    }
   }
 
   @Override
@@ -166,14 +171,13 @@ public final class SyncedWrites implements ReplyGate {
       if (client.attachment(LinkRole.class) != null || engine.isReplica()) {
         return;
       }
-      held = new HeldReplies(client);
-      client.attach(HeldReplies.class, held);
-      client.outlet(held);
+      held = HeldReplies.of(client);
     }
     held.begin();
     mayWrite = false;
     restsOn = 0;
     unconfirmed.begin();
+    reads.begins(client, command);
     if (!counts) {
       counts = true;
       unconfirmed.startAt(history.offset());
@@ -182,6 +186,7 @@ public final class SyncedWrites implements ReplyGate {
 
   @Override
   public void runs(Command command, Args args) {
+    reads.runs(command);
     // A script that finds its work done answers on the strength of an earlier write, too.
     boolean isWritingScript = command.isScript() && !command.has(CommandFlag.READONLY);
     if ((command.has(CommandFlag.WRITE) || isWritingScript) && counts) {
@@ -202,12 +207,31 @@ public final class SyncedWrites implements ReplyGate {
     if (mayWrite && held.hasWritten(client.writeOffset())) {
       upTo = client.writeOffset();
       unconfirmed.wrote(upTo);
+    } else if (reads.revealsData() && held.hasReply()) {
+      hold(held, acks.askBeyond(history.offset()), !mayWrite);
+      return;
     }
     if (!mayWrite || upTo <= confirmed) {
       held.end();
       return;
     }
-    waiting.add(held.hold(upTo, engine.now() + settings.syncTimeout.value()));
+    hold(held, upTo, false);
+  }
+
+  @Override
+  public void timedOut(Client client, Runnable writeReply) {
+    if (!reads.isOn()) {
+      writeReply.run();
+      return;
+    }
+    HeldReplies held = HeldReplies.of(client);
+    held.begin();
+    writeReply.run();
+    hold(held, acks.askBeyond(history.offset()), true);
+  }
+
+  private void hold(HeldReplies held, long upTo, boolean isRead) {
+    waiting.add(held.hold(upTo, engine.now() + settings.syncTimeout.value(), isRead));
     acks.ask();
     if (!timed) {
       time(settings.syncTimeout.value());
@@ -249,7 +273,7 @@ public final class SyncedWrites implements ReplyGate {
         firstConfirmedMillis = Math.min(firstConfirmedMillis, engine.now());
         settle(next, HeldReplies.CONFIRMED);
       } else if (lost || next.deadlineMillis <= engine.now()) {
-        settle(next, unconfirmed(wanted));
+        settle(next, next.isRead ? SyncedReads.UNCONFIRMED : unconfirmed(wanted));
       } else {
         break;
       }

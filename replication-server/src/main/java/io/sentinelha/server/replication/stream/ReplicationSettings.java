@@ -38,6 +38,9 @@ public final class ReplicationSettings {
   /** Milliseconds after which such a reply is an error. */
   public final LongSetting syncTimeout = LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST);
 
+  /** Whether, with sync-replicas, replies that reveal data wait for replicas too. */
+  public final BoolSetting syncReads = new BoolSetting("sync-reads", false);
+
   // --- On both sides ---
 
   /** Seconds without a sign of life. */
@@ -94,6 +97,7 @@ public final class ReplicationSettings {
             handsOver,
             syncReplicas,
             syncTimeout,
+            syncReads,
             timeout,
             masterUser,
             masterAuth,
