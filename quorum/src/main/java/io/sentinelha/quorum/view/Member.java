@@ -1,0 +1,21 @@
+package io.sentinelha.quorum.view;
+
+/**
+ * A data server in a replica set.
+ *
+ * @param id stored with the server's promise. A server that lost its disk has forgotten its promise
+ *     too, so it returns with a new id and is no member
+ * @param address host and port
+ */
+public record Member(String id, String address) {
+
+  /** Whether this server runs at the other's address, which means that the other is gone. */
+  public boolean replaces(Member other) {
+    return address.equals(other.address) && !id.equals(other.id);
+  }
+
+  @Override
+  public String toString() {
+    return id + "@" + address;
+  }
+}
