@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
       "Runs redis-benchmark's SET against a master with replicas of its own kind, the bundled server"
           + " and redis-server by turns, and prints the medians of requests per second and their"
           + " ratio; how late a replica shows what its master has acknowledged meanwhile; and what"
-          + " is left of the bundled server's throughput with sync-replicas 1."
+          + " is left of the bundled server's throughput with sync-replicas 1, and of its GET throughput with sync-reads yes."
     })
 public final class ReplicationBench implements Callable<Integer> {
 
@@ -104,10 +104,32 @@ public final class ReplicationBench implements Callable<Integer> {
         "sync-replicas 1: ours %.0f/s, of its own without %.2f%n",
         confirmed,
         confirmed / rate);
+    measureReads(load, mine, requests);
     // A replica that lags too far is cut off and begins anew, which would spoil the figures.
     out.printf(
         "full syncs: ours %d, redis %d, of %d replicas each%n",
         mine.fullSyncs(), redis.fullSyncs(), replicas);
+  }
+
+  /** Compares GET with sync-reads to GET with neither sync-reads nor sync-replicas. */
+  private void measureReads(LoadGenerator load, ReplicatedServer mine, long requests)
+      throws IOException {
+    List<LoadGenerator.Result> plain = new ArrayList<>();
+    List<LoadGenerator.Result> linearizable = new ArrayList<>();
+    for (int i = 0; i < rounds; i++) {
+      plain.add(load.run(mine.port(), "get", pipeline, requests));
+      mine.atMaster("CONFIG", "SET", "sync-replicas", "1", "sync-reads", "yes");
+      linearizable.add(load.run(mine.port(), "get", pipeline, requests));
+      mine.atMaster("CONFIG", "SET", "sync-replicas", "0", "sync-reads", "no");
+    }
+    double plainRate = Figures.of(plain, LoadGenerator.Result::rate).median();
+    double rate = Figures.of(linearizable, LoadGenerator.Result::rate).median();
+    out.printf(
+        Locale.ROOT,
+        "sync-reads yes: GET %.0f/s, plain GET %.0f/s, ratio %.2f%n",
+        rate,
+        plainRate,
+        rate / plainRate);
   }
 
   /** Returns how many requests a run of the wished length has. */
