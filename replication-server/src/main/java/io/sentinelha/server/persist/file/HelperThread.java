@@ -7,7 +7,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread that may wait for disks, and does one thing after the other. Begins when it is needed.
+ * A thread that may block on disks and runs its tasks in order. It starts with its first task.
+ *
+ * <p>It always has normal priority, because client writes can wait for any helper: a replica
+ * confirms nothing until its full sync and the following AOF rewrite are complete, and both queue
+ * behind a running BGSAVE. A lower priority would let any busy process stall those writes, and an
+ * unprivileged process cannot raise a thread's priority again.
  */
 public final class HelperThread implements Executor, AutoCloseable {
 
@@ -22,10 +27,8 @@ public final class HelperThread implements Executor, AutoCloseable {
   /**
    * A thread of this name.
    *
-   * @param yields whether everybody else goes first: what it does is much work and not urgent. That
-   *     needs a runtime that was told to pass priorities on to the system.
+   * @param yields whether its tasks are CPU-bound, so that it should take {@link Naps} between them
    */
-  @SuppressWarnings("ThreadPriorityCheck") // Nothing but speed depends on it.
   public HelperThread(String name, boolean yields) {
     this.yields = yields;
     service =
@@ -33,7 +36,6 @@ public final class HelperThread implements Executor, AutoCloseable {
             task -> {
               Thread thread = new Thread(task, name);
               thread.setDaemon(true);
-              thread.setPriority(yields ? Thread.MIN_PRIORITY : Thread.NORM_PRIORITY);
               return thread;
             });
   }
