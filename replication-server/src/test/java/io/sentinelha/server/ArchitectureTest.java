@@ -30,6 +30,7 @@ final class ArchitectureTest {
             "io.netty..",
             "org.slf4j..",
             "org.jspecify..",
+            "io.sentinelha.quorum.view",
             "io.sentinelha.resp..",
             "io.sentinelha.server..")
         .check(OURS);

@@ -1,9 +1,10 @@
 package io.sentinelha.server.replication;
 
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.master.SyncedWrites;
-import io.sentinelha.server.replication.rank.Rank;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.stream.History;
@@ -33,7 +34,7 @@ final class Claims {
   private final History history;
   private final Ranking ranking;
   private final SyncedWrites synced;
-  private Rank began = Rank.LOWEST;
+  private Rank began = Rank.NONE;
 
   /** Offsets go on through all histories, so who has more is beyond this one. */
   private long beganAt;
@@ -86,9 +87,9 @@ final class Claims {
    */
   void checkHolding(String replica, String text) {
     int colon = text.lastIndexOf(':');
-    Rank rank = Rank.parse(text.substring(colon + 1));
+    Rank rank = ViewText.rank(text.substring(colon + 1)).orElse(null);
     Claim claim = colon < 0 ? null : read(text.substring(0, colon));
-    if (claim == null || rank == null || !synced.isUnproven() || !rank.isAbove(began)) {
+    if (claim == null || rank == null || !synced.isUnproven() || !Ranking.isAbove(rank, began)) {
       return;
     }
     if (history.has(claim.id, claim.offset)) {

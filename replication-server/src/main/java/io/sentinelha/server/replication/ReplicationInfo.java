@@ -1,10 +1,10 @@
 package io.sentinelha.server.replication;
 
+import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.replication.Replication.Parts;
 import io.sentinelha.server.replication.master.Replica;
-import io.sentinelha.server.replication.rank.Rank;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;

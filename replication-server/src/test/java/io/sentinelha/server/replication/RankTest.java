@@ -2,10 +2,10 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.replication.rank.Rank;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ViewText;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +41,7 @@ final class RankTest {
   }
 
   private static Rank rankOf(Node node) throws Exception {
-    return Objects.requireNonNull(Rank.parse(node.info("replication_rank")));
+    return ViewText.rank(node.info("replication_rank")).orElseThrow();
   }
 
   private static void writeUnconfirmed(Node node) throws Exception {
@@ -92,14 +92,14 @@ final class RankTest {
 
     restartReplica("--replicaof", "127.0.0.1", "" + master.port());
 
-    assertThat(rankOf(replica)).isEqualTo(before).isGreaterThan(Rank.LOWEST);
+    assertThat(rankOf(replica)).isEqualTo(before).isGreaterThan(Rank.NONE);
   }
 
   @Test
   void aServerWhoseDataAreGoneHasTheLowestRankWhateverItsFileSays() throws Exception {
     restartReplica("--appendonly", "no", "--dbfilename", "none.rdb");
 
-    assertThat(rankOf(replica)).isEqualTo(Rank.LOWEST);
+    assertThat(rankOf(replica)).isEqualTo(Rank.NONE);
   }
 
   @Test
@@ -119,7 +119,7 @@ final class RankTest {
   void whoHasCopiedAMasterThatTellsNoTermHasNoRank() throws Exception {
     try (Node plain = Node.ours(folder.resolve("plain"));
         Node fresh = Node.ours(folder.resolve("fresh"), SYNCED)) {
-      assertThat(rankOf(fresh)).isEqualTo(Rank.LOWEST);
+      assertThat(rankOf(fresh)).isEqualTo(Rank.NONE);
       plain.line("SET k v");
 
       fresh.follow(plain).caughtUpWith(plain);

@@ -2,6 +2,8 @@ package io.sentinelha.server.replication.rank;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.server.persist.Persistence;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +60,7 @@ final class RankFile {
       Matcher lines = TEXT.matcher(Files.readString(path, ISO_8859_1).replace("\r\n", "\n"));
       if (lines.matches()) {
         return new Notes(
-            Rank.parse(lines.group(1)),
+            ViewText.rank(lines.group(1)).orElse(null),
             lines.group(2).equals(NONE) ? null : lines.group(2),
             Arrays.stream(lines.group(3).split(" ", -1)).skip(1).toList());
       }

@@ -1,5 +1,8 @@
 package io.sentinelha.server.replication.rank;
 
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.persist.file.StreamPosition;
 import io.sentinelha.server.replication.rank.RankFile.Notes;
@@ -48,7 +51,7 @@ public final class Ranking {
         || saved == null
         || position.offset() < saved.offset()
         || (growsIn != null && !growsIn.equals(position.id()))) {
-      note(isEmpty ? Rank.LOWEST : null, null);
+      note(isEmpty ? Rank.NONE : null, null);
     } else if (growsIn != null && !growsIn.equals(history.id())) {
       note(saved.at(position.offset()), null);
     }
@@ -70,10 +73,23 @@ public final class Ranking {
    * acknowledged before, however far the master before it went on alone.
    */
   public Rank asMaster(long fencedIn) {
-    Rank own = Objects.requireNonNullElse(rank(), Rank.LOWEST);
-    return !own.equals(Rank.LOWEST) && fencedIn > own.epoch()
-        ? own.next(fencedIn, own.offset())
+    Rank own = Objects.requireNonNullElse(rank(), Rank.NONE);
+    return !own.equals(Rank.NONE) && fencedIn > own.term().epoch()
+        ? next(own, fencedIn, own.offset())
         : own;
+  }
+
+  /** The first rank of the next term, for a master that was last fenced in this epoch. */
+  private static Rank next(Rank last, long fencedIn, long offset) {
+    Term term = last.term();
+    Term next =
+        fencedIn > term.epoch() ? new Term(fencedIn, 0) : new Term(term.epoch(), term.nonce() + 1);
+    return new Rank(last.era(), next, offset);
+  }
+
+  /** Whether one rank is known to be higher than another. */
+  public static boolean isAbove(Rank one, Rank other) {
+    return (one.era() == other.era() || other.equals(Rank.NONE)) && one.compareTo(other) > 0;
   }
 
   public boolean isInTerm() {
@@ -88,21 +104,21 @@ public final class Ranking {
 
   /** We have all the data of a server of this rank, so ours is no lower. */
   public void raiseTo(Rank theirs) {
-    if (!isInTerm() && theirs.isAbove(Objects.requireNonNullElse(rank(), Rank.LOWEST))) {
+    if (!isInTerm() && isAbove(theirs, Objects.requireNonNullElse(rank(), Rank.NONE))) {
       note(theirs, null);
     }
   }
 
   /** Data have been copied, and they may be anybody's until a term is told. */
   public void copied() {
-    if (Rank.LOWEST.equals(notes.rank())) {
+    if (Rank.NONE.equals(notes.rank())) {
       note(null, null);
     }
   }
 
   /** Somebody has said that our data may go. */
   public void giveUp() {
-    note(Rank.LOWEST, null);
+    note(Rank.NONE, null);
   }
 
   /**
@@ -112,10 +128,10 @@ public final class Ranking {
    */
   public String term(long fencedIn, boolean wasPromoted) {
     if (!isInTerm()) {
-      Rank last = Objects.requireNonNullElse(rank(), Rank.LOWEST);
-      boolean isElected = wasPromoted || !last.equals(Rank.LOWEST);
-      Rank from = last.equals(Rank.LOWEST) ? Rank.first(drawEra()) : last;
-      note(from.next(isElected ? fencedIn : 0, history.offset()), history.id());
+      Rank last = Objects.requireNonNullElse(rank(), Rank.NONE);
+      boolean isElected = wasPromoted || !last.equals(Rank.NONE);
+      Rank from = last.equals(Rank.NONE) ? new Rank(drawEra(), Term.NONE, 0) : last;
+      note(next(from, isElected ? fencedIn : 0, history.offset()), history.id());
     }
     return String.valueOf(notes.rank()) + SEPARATOR + history.id();
   }
@@ -128,7 +144,7 @@ public final class Ranking {
   /** As a replica: the stream tells of a term. That of an earlier history is over. */
   public void follow(String term) {
     if (!isInTerm() && term.endsWith(SEPARATOR + history.id())) {
-      Rank told = Rank.parse(term.substring(0, term.indexOf(SEPARATOR)));
+      Rank told = ViewText.rank(term.substring(0, term.indexOf(SEPARATOR))).orElse(null);
       if (told != null) {
         hasFile = true;
         note(told.at(history.offset()), history.id());

@@ -2,9 +2,9 @@ package io.sentinelha.server.replication.replica;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.rank.Rank;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
@@ -120,7 +120,7 @@ public final class LostWrites {
       handshake.say(false, "REPLCONF", INHERITED, inherited);
     }
     Rank rank = ranking.rank();
-    if (isOn && rank != null && !rank.equals(Rank.LOWEST) && EmptyMasters.keysOf(engine) > 0) {
+    if (isOn && rank != null && !rank.equals(Rank.NONE) && EmptyMasters.keysOf(engine) > 0) {
       handshake.say(false, "REPLCONF", HOLDS, all + ":" + rank);
     }
   }
