@@ -1,5 +1,6 @@
 package io.sentinelha.quorum.view;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
@@ -41,14 +42,12 @@ public record ReplicaSet(int syncReplicas, List<Member> members) {
 
   /** The highest offset that a write quorum has reached; -1 if there is none. */
   long confirmedOffset(ToLongFunction<String> offsetOf) {
-    long confirmed = -1;
-    for (Member candidate : members) {
-      long offset = offsetOf.applyAsLong(candidate.id());
-      if (offset > confirmed && count(id -> offsetOf.applyAsLong(id) >= offset) >= writeQuorum()) {
-        confirmed = offset;
-      }
+    long[] offsets = new long[members.size()];
+    for (int i = 0; i < offsets.length; i++) {
+      offsets[i] = offsetOf.applyAsLong(members.get(i).id());
     }
-    return confirmed;
+    Arrays.sort(offsets);
+    return offsets.length < writeQuorum() ? -1 : offsets[offsets.length - writeQuorum()];
   }
 
   int count(Predicate<String> byId) {

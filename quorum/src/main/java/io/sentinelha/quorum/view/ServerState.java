@@ -56,7 +56,7 @@ public record ServerState(
    * Becomes the master; there is no other way. Empty if the server has made a later promise, has
    * led this term before, or has lost data since the leader chose it.
    *
-   * @param hasChosenData whether it still has the data up to the position in its promise
+   * @param hasChosenData whether it still has the data for which the leader chose it
    */
   public Optional<ServerState> lead(View next, boolean hasChosenData, Position data) {
     return next.term().equals(promised) && isWaitingIn(promised.epoch()) && hasChosenData

@@ -159,6 +159,20 @@ final class Aof implements Propagation {
     }
   }
 
+  /** Writes the position too, even if no command waits. */
+  void markNow() {
+    AppendFile to = file;
+    if (to != null) {
+      marks.mark(to);
+      writeNow();
+    }
+  }
+
+  /** Whether every write is synced before it is acknowledged. */
+  boolean syncsEveryWrite() {
+    return isAlways() && !settings.noSyncOnRewrite.value();
+  }
+
   /** Whether writing waits, because it would have to wait for a sync that is under way. */
   private boolean mayDelay() {
     if (!syncing || !settings.appendSync.value().equals("everysec")) {

@@ -57,6 +57,10 @@ public final class Persistence implements CommandFamily {
   /** Whether a file is safe is asked so often. */
   private static final long LOOK_MILLIS = 5;
 
+  public static final String VOLATILE = "none";
+  private static final String SURVIVES_REBOOT = "reboot";
+
+  private final String thisBoot = survivesUntilReboot();
   private final Executor snapshotHelper;
   private final Executor syncHelper;
   private final PersistenceSettings settings = new PersistenceSettings();
@@ -280,6 +284,41 @@ public final class Persistence implements CommandFamily {
     Parts all = parts();
     all.aof().writeNow();
     return all.aof().error() == null && !all.rewrites().awaitsFirstBase();
+  }
+
+  /**
+   * Which restarts the acknowledged writes survive: {@link #VOLATILE} for none, {@code process:}
+   * and the kernel's boot ID for those without a reboot, or {@code reboot} for all.
+   */
+  public String durability() {
+    if (!isAppendOnly()) {
+      return VOLATILE;
+    }
+    return parts().aof().syncsEveryWrite() ? SURVIVES_REBOOT : thisBoot;
+  }
+
+  /** Whether the data just loaded are complete, if they were written with this durability. */
+  public boolean hasKept(String durability) {
+    return isAppendOnly()
+        && !durability.equals(VOLATILE)
+        && (durability.equals(SURVIVES_REBOOT) || durability.equals(thisBoot));
+  }
+
+  private static String survivesUntilReboot() {
+    try {
+      return "process:" + Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
+    } catch (IOException notLinux) {
+      return VOLATILE; // A reboot cannot be told from a restart.
+    }
+  }
+
+  /** Records the replication position in the append-only file, and syncs the file if asked. */
+  public void markPosition(boolean sync) throws IOException {
+    if (sync) {
+      parts().aof().makeSafe();
+    } else {
+      parts().aof().markNow();
+    }
   }
 
   /** Whether a snapshot may begin: there is one at a time. */

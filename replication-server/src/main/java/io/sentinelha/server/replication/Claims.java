@@ -8,6 +8,7 @@ import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.replication.view.Participant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What replicas say that they have, before they ask for our data. If we were started again and one
- * has more than we came back with, it is told so, and others must not confirm what we write.
+ * has more than we came back with, it is told so, and others must not confirm what we write. Only
+ * for an unmanaged master: a managed one needs a view change after a restart.
  *
  * @see LostWrites the replica's side
  */
@@ -33,6 +35,7 @@ final class Claims {
   private final Engine engine;
   private final History history;
   private final Ranking ranking;
+  private final Participant participant;
   private final SyncedWrites synced;
   private Rank began = Rank.NONE;
 
@@ -41,10 +44,11 @@ final class Claims {
 
   private boolean hasWarned;
 
-  Claims(Engine engine, History history, Ranking ranking, SyncedWrites synced) {
-    this.engine = engine;
-    this.history = history;
-    this.ranking = ranking;
+  Claims(Replication.Parts parts, SyncedWrites synced) {
+    this.engine = parts.engine();
+    this.history = parts.history();
+    this.ranking = parts.ranking();
+    this.participant = parts.participant();
     this.synced = synced;
   }
 
@@ -103,7 +107,7 @@ final class Claims {
   /** Null if it is not for us to say, or not yet. */
   private @Nullable Claim read(String text) {
     int colon = text.lastIndexOf(':');
-    if (engine.isReplica() || engine.keys().isLoading() || colon < 0) {
+    if (engine.isReplica() || engine.keys().isLoading() || participant.isManaged() || colon < 0) {
       return null;
     }
     try {

@@ -38,6 +38,7 @@ final class Continuity implements LoadListener {
   }
 
   void register(Persistence persistence) {
+    parts.participant().open();
     persistence.position(this::position);
     persistence.onLoad(this);
   }
@@ -50,7 +51,8 @@ final class Continuity implements LoadListener {
     boolean isReplica = parts.engine().isReplica();
     int database = isReplica ? parts.upstream().database() : parts.own().database();
     History history = parts.history();
-    return new StreamPosition(history.id(), history.offset(), Math.max(0, database), true);
+    return new StreamPosition(
+        history.id(), history.offset(), Math.max(0, database), history.offset());
   }
 
   /** Replicas that go on from the dump still have the key. */
@@ -80,6 +82,7 @@ final class Continuity implements LoadListener {
 
   private void started(@Nullable StreamPosition position) {
     parts.ranking().start(position, EmptyMasters.keysOf(parts.engine()) == 0);
+    parts.participant().restarted(position);
     synced.started();
     claims.start(parts.upstream().fencing().epoch());
   }

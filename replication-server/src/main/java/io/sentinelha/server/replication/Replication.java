@@ -14,6 +14,7 @@ import io.sentinelha.server.replication.master.Acknowledgements;
 import io.sentinelha.server.replication.master.FullSyncs;
 import io.sentinelha.server.replication.master.HandOverWait;
 import io.sentinelha.server.replication.master.OwnParts;
+import io.sentinelha.server.replication.master.ReplicaSetKeeper;
 import io.sentinelha.server.replication.master.ReplicaWaits;
 import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.master.ShutdownWait;
@@ -27,6 +28,7 @@ import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.OwnStream;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
+import io.sentinelha.server.replication.view.Participant;
 import io.sentinelha.server.replication.wire.Dialer;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -52,7 +54,8 @@ public final class Replication implements CommandFamily {
       FullSyncs fullSyncs,
       Failover failover,
       Upstream upstream,
-      Ranking ranking) {}
+      Ranking ranking,
+      Participant participant) {}
 
   public Replication(Persistence persistence) {
     this.persistence = persistence;
@@ -69,12 +72,24 @@ public final class Replication implements CommandFamily {
     FullSyncs fullSyncs =
         new FullSyncs(engine, settings, persistence, history, stream, own, replicas);
     Ranking ranking = new Ranking(persistence, history, settings);
+    Participant participant = new Participant(engine, persistence, history, ranking, settings);
     OwnParts ownParts =
-        new OwnParts(settings, persistence, history, stream, own, replicas, fullSyncs, ranking);
+        new OwnParts(
+            settings, persistence, history, stream, own, replicas, fullSyncs, ranking, participant);
     Upstream upstream = new Upstream(ownParts, engine);
     Failover failover = upstream.failover();
     Parts all =
-        new Parts(engine, history, stream, own, replicas, fullSyncs, failover, upstream, ranking);
+        new Parts(
+            engine,
+            history,
+            stream,
+            own,
+            replicas,
+            fullSyncs,
+            failover,
+            upstream,
+            ranking,
+            participant);
     parts = all;
     settings.backlogSize.onChange(stream::trim);
     registry
@@ -87,9 +102,10 @@ public final class Replication implements CommandFamily {
         .info("Memory", line -> ReplicationInfo.memory(stream, settings, line))
         .propagation(own);
     Acknowledgements acks = new Acknowledgements(engine, own);
-    SyncedWrites synced = new SyncedWrites(engine, ownParts, acks);
+    ReplicaSetKeeper keeper = new ReplicaSetKeeper(engine, ownParts);
+    SyncedWrites synced = new SyncedWrites(engine, ownParts, acks, keeper);
     upstream.confirmsBy(synced::confirmed);
-    Claims claims = new Claims(engine, history, ranking, synced);
+    Claims claims = new Claims(all, synced);
     SyncCommands commands = new SyncCommands(all, synced, claims);
     registry
         .on("replconf", commands::replconf)
@@ -98,12 +114,22 @@ public final class Replication implements CommandFamily {
         .guard(Guard.Place.FEED, Replication::keepsToItself)
         .set(true);
     upstream.register(registry);
+    ViewCommands views = new ViewCommands(all, keeper);
+    registry
+        .on("replication|promise", views::promise)
+        .on("replication|lead", views::lead)
+        .on("replication|add", views::add)
+        .on("replication|remove", views::remove)
+        .cron(keeper::cron);
+    replicas.onAck(afterScript(engine, keeper::commit));
     Continuity continuity = new Continuity(all, settings, synced, claims);
     Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
+    Terms terms = new Terms(engine, ownParts, synced, term);
+    settings.syncReplicas.onChange(terms::switched);
     registry
         .beforeStart(() -> continuity.register(persistence))
         .onRole(isReplica -> claims.forget())
-        .endOfTurn(new Terms(engine, ownParts, synced, term)::endOfTurn);
+        .endOfTurn(terms::endOfTurn);
     registerWaits(registry, all, acks, synced);
   }
 

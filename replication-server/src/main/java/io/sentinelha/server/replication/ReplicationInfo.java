@@ -49,7 +49,12 @@ final class ReplicationInfo {
     line.accept("master_replid2", history.previousId());
     line.accept("master_repl_offset", history.offset());
     line.accept("second_repl_offset", history.secondOffset());
-    ranks(parts.ranking(), line);
+    if (!parts.participant().isManaged()) {
+      ranks(parts.ranking(), line);
+    }
+    if (settings.syncReplicas.value() > 0 && !parts.engine().keys().isLoading()) {
+      parts.participant().info(line);
+    }
     line.accept("repl_backlog_active", parts.stream().exists() ? 1 : 0);
     line.accept("repl_backlog_size", settings.backlogSize.value());
     line.accept("repl_backlog_first_byte_offset", parts.stream().firstByte());

@@ -2,6 +2,8 @@ package io.sentinelha.server.replication;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.quorum.view.ServerState;
+import io.sentinelha.quorum.view.Term;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.Client;
@@ -18,8 +20,10 @@ import io.sentinelha.server.replication.replica.Failover;
 import io.sentinelha.server.replication.replica.Fetch;
 import io.sentinelha.server.replication.replica.LostWrites;
 import io.sentinelha.server.replication.replica.Upstream;
+import io.sentinelha.server.replication.replica.ViewFollower;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationStream;
+import io.sentinelha.server.replication.view.Participant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +42,7 @@ final class SyncCommands {
   private final Failover failover;
   private final SyncedWrites synced;
   private final Claims claims;
+  private final Participant participant;
 
   SyncCommands(Parts parts, SyncedWrites synced, Claims claims) {
     this.engine = parts.engine();
@@ -49,6 +54,7 @@ final class SyncCommands {
     this.failover = parts.failover();
     this.synced = synced;
     this.claims = claims;
+    this.participant = parts.participant();
   }
 
   // --- REPLCONF ---
@@ -69,6 +75,10 @@ final class SyncCommands {
         }
         return;
       }
+      if (args.is(i, ViewFollower.OPTION)) {
+        admit(call, args.text(i + 1));
+        return;
+      }
       if (args.is(i, LostWrites.OPTION)) {
         claims.checkHistory(nameOf(call), args.text(i + 1));
       } else if (args.is(i, LostWrites.INHERITED)) {
@@ -83,6 +93,21 @@ final class SyncCommands {
       }
     }
     call.reply().ok();
+  }
+
+  /** Tells a replica which view this master leads, so that it can refuse a replaced master. */
+  private void admit(Call call, String member) {
+    ServerState state = participant.state();
+    if (state.leading()) {
+      announcement(call.client()).member = member;
+      announcement(call.client()).toldTerm = state.promised();
+      call.reply()
+          .simple(ViewFollower.LEADING + " " + state.view().orElseThrow() + " " + history.offset());
+    } else if (participant.isManaged()) {
+      throw CommandError.of(ViewFollower.NOT_LEADING + " This server leads no term at present");
+    } else {
+      call.reply().ok();
+    }
   }
 
   private static String nameOf(Call call) {
@@ -186,6 +211,14 @@ final class SyncCommands {
     }
     if (args.count() > 3 && args.is(3, "FAILOVER")) {
       takeOver(call);
+      if (participant.isManaged()) {
+        throw CommandError.of("NOMASTERLINK This master leads no term until supervisors elect it");
+      }
+    }
+    Term told = announcement(call.client()).toldTerm;
+    if (!told.equals(Term.NONE)
+        && !(participant.state().leading() && participant.state().promised().equals(told))) {
+      throw CommandError.of("NOMASTERLINK This server no longer leads term " + told);
     }
     if (failover.isActive()) {
       throw CommandError.of("NOMASTERLINK Can't SYNC while failing over");
@@ -209,6 +242,9 @@ final class SyncCommands {
   private void checkFetch(Call call) {
     Args args = call.args();
     long epoch = announcement(call.client()).fencedIn;
+    if (participant.state().isWaitingIn(epoch)) {
+      return; // The caller checks that it gets the data that the leader named.
+    }
     if (!upstream.fencing().isUp() || upstream.fencing().epoch() != epoch) {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
     }

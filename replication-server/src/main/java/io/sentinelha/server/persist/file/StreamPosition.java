@@ -11,15 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param id of the history, 40 digits
  * @param offset bytes of its stream that the data have
  * @param database that the stream is in there
- * @param isExact whether the data have these bytes and no more, so that the stream can be gone on
- *     with; if not, it is about so much
+ * @param certainOffset less than {@code offset} if that is an estimate, as for a truncated file
  */
-public record StreamPosition(String id, long offset, int database, boolean isExact) {
+public record StreamPosition(String id, long offset, int database, long certainOffset) {
 
   private static final int ID_LENGTH = 40;
   private static final String ID = "repl-id";
   private static final String OFFSET = "repl-offset";
   private static final String DATABASE = "repl-stream-db";
+
+  /** Whether the data have these bytes and no more, so that a partial resync is possible. */
+  public boolean isExact() {
+    return offset == certainOffset;
+  }
 
   /** What a dump says; Redis' names. */
   public Map<String, String> notes() {
@@ -43,7 +47,7 @@ public record StreamPosition(String id, long offset, int database, boolean isExa
     long bytes = number(offset);
     return id.length() != ID_LENGTH || bytes < 0
         ? null
-        : new StreamPosition(id, bytes, (int) Math.max(0, number(database)), true);
+        : new StreamPosition(id, bytes, (int) Math.max(0, number(database)), bytes);
   }
 
   private static long number(String text) {
@@ -56,6 +60,6 @@ public record StreamPosition(String id, long offset, int database, boolean isExa
 
   /** After so many bytes of commands more: about there, because the stream has others between. */
   StreamPosition after(long bytes) {
-    return bytes == 0 ? this : new StreamPosition(id, offset + bytes, database, false);
+    return bytes == 0 ? this : new StreamPosition(id, offset + bytes, database, certainOffset);
   }
 }

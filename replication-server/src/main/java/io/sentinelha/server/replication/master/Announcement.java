@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.quorum.view.Term;
 import io.sentinelha.resp.server.Client;
 
 /** What a client has said of itself with REPLCONF before it becomes a replica. */
@@ -20,6 +21,11 @@ public final class Announcement {
 
   /** In which it is fenced, if it asks for the end of the stream; else 0. */
   public long fencedIn;
+
+  /** Its id in the failover protocol; empty unless it was told the term that this master leads. */
+  public String member = "";
+
+  public Term toldTerm = Term.NONE;
 
   public Announcement() {}
 

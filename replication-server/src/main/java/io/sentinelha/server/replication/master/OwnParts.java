@@ -6,6 +6,7 @@ import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.OwnStream;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
+import io.sentinelha.server.replication.view.Participant;
 
 /** What of this server changes with the master that it follows. */
 public record OwnParts(
@@ -16,4 +17,5 @@ public record OwnParts(
     OwnStream own,
     Replicas replicas,
     FullSyncs fullSyncs,
-    Ranking ranking) {}
+    Ranking ranking,
+    Participant participant) {}

@@ -187,6 +187,11 @@ public final class Replica implements Feed {
     return acknowledged;
   }
 
+  /** What it has acknowledged since it learned the current term or view; -1 if nothing. */
+  long acknowledgedInTerm() {
+    return isOnline() && acknowledged >= knowsTermAt ? acknowledged : -1;
+  }
+
   public long lagSeconds() {
     return isOnline() ? Math.max(0, engine.now() - ackMillis) / 1000 : 0;
   }

@@ -6,7 +6,10 @@ import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +27,7 @@ public final class Replicas {
   private final ReplicationSettings settings;
   private final History history;
   private final List<Replica> all = new ArrayList<>();
+  private final Map<String, Replica> members = new HashMap<>();
   private final List<Runnable> onAck = new ArrayList<>();
   private final List<Runnable> onChange = new ArrayList<>();
   private long noneSinceMillis;
@@ -89,7 +93,21 @@ public final class Replicas {
     client.attach(Replica.class, replica);
     client.feed(replica);
     all.add(replica);
+    Replica earlier = announced.member.isEmpty() ? null : members.put(announced.member, replica);
+    if (earlier != null) {
+      log.warn(
+          "Replica {} has the member id of {}, which is disconnected. If both run, delete"
+              + " replication.view where it was copied to",
+          replica.name(),
+          earlier.name());
+      earlier.close();
+    }
     return replica;
+  }
+
+  /** The replica with this member id; null if none is connected. */
+  @Nullable Replica member(String id) {
+    return members.get(id);
   }
 
   private void closed(Client client) {
@@ -100,6 +118,7 @@ public final class Replicas {
     log.info("Connection with replica {} lost.", replica.name());
     replica.gone();
     all.remove(replica);
+    members.remove(replica.announced().member, replica);
     if (all.isEmpty()) {
       noneSinceMillis = engine.now();
     }
@@ -108,6 +127,7 @@ public final class Replicas {
 
   /** Cuts all of them off: they come back and ask again. */
   public void disconnectAll() {
+    members.clear(); // At once: a closing connection may still deliver an acknowledgement.
     List.copyOf(all).forEach(Replica::close);
   }
 
@@ -129,13 +149,8 @@ public final class Replicas {
     if (count > all.size()) {
       return -1;
     }
-    long[] offsets =
-        all.stream()
-            .filter(replica -> replica.isOnline() && replica.acknowledged() >= replica.knowsTermAt)
-            .mapToLong(Replica::acknowledged)
-            .sorted()
-            .toArray();
-    return count > offsets.length ? -1 : offsets[offsets.length - (int) count];
+    long[] offsets = all.stream().mapToLong(Replica::acknowledgedInTerm).sorted().toArray();
+    return offsets[offsets.length - (int) count];
   }
 
   /** Those that have acknowledged something not long ago. */

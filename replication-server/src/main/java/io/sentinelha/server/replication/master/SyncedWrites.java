@@ -13,6 +13,7 @@ import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
+import io.sentinelha.server.replication.view.Participant;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -27,15 +28,16 @@ import java.util.Set;
 public final class SyncedWrites implements ReplyGate {
 
   /**
-   * After its start a master confirms nothing for so long: replicas that have more than it came
-   * back with try once a second, and must be heard before others confirm what is written now.
+   * After its start an unmanaged master confirms nothing for so long: replicas that have more than
+   * it came back with try once a second, and must be heard before others confirm what is written
+   * now.
    */
   private static final long SETTLING_MILLIS = 2500;
 
   /** A replica that has more says so again at least this often. */
   private static final long OUTDATED_MILLIS = 5000;
 
-  /** Who did nothing for so long may have been replaced meanwhile, and is told so soon. */
+  /** An unmanaged master that did nothing for so long may have been replaced, and is told soon. */
   private static final long HUNG_MILLIS = 900;
 
   private static final long WOKEN_MILLIS = 1500;
@@ -50,6 +52,8 @@ public final class SyncedWrites implements ReplyGate {
   private final ReplicationStream stream;
   private final History history;
   private final Ranking ranking;
+  private final Participant participant;
+  private final ReplicaSetKeeper keeper;
   private final Unconfirmed unconfirmed = new Unconfirmed();
   private final SyncedReads reads;
 
@@ -82,7 +86,8 @@ public final class SyncedWrites implements ReplyGate {
   private final Set<HeldReplies> settled = new LinkedHashSet<>();
   private boolean timed;
 
-  public SyncedWrites(Engine engine, OwnParts parts, Acknowledgements acks) {
+  public SyncedWrites(
+      Engine engine, OwnParts parts, Acknowledgements acks, ReplicaSetKeeper keeper) {
     this.engine = engine;
     this.settings = parts.settings();
     this.stream = parts.stream();
@@ -90,6 +95,8 @@ public final class SyncedWrites implements ReplyGate {
     this.replicas = parts.replicas();
     this.ranking = parts.ranking();
     this.acks = acks;
+    this.participant = parts.participant();
+    this.keeper = keeper;
     this.reads = new SyncedReads(engine, settings);
   }
 
@@ -140,7 +147,7 @@ public final class SyncedWrites implements ReplyGate {
 
   /** Whether no client has heard of a write since this master was started. */
   public boolean isUnproven() {
-    return isAsStarted && firstConfirmedMillis == Long.MAX_VALUE;
+    return isAsStarted && !participant.isManaged() && firstConfirmedMillis == Long.MAX_VALUE;
   }
 
   /** Whether it is a master that no replica is known or feared to be ahead of. */
@@ -261,7 +268,9 @@ public final class SyncedWrites implements ReplyGate {
     checkedMillis = engine.now();
     long wanted = settings.syncReplicas.value();
     boolean lost = engine.isReplica();
-    if (wanted > 0 && mayConfirm()) {
+    if (participant.isManaged()) {
+      confirmed = Math.max(confirmed, keeper.confirmedOffset());
+    } else if (wanted > 0 && mayConfirm()) {
       confirmed = Math.max(confirmed, replicas.heldBy(wanted));
     }
     if (waiting.isEmpty()) {

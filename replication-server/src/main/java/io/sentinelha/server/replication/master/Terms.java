@@ -1,15 +1,19 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.server.engine.Engine;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Tells replicas the term of this master, in the stream, before anything that they acknowledge is
- * confirmed. A term begins only when writes could be confirmed, so that a master which never could
- * outranks nobody.
+ * Announces the view or term of this master in the stream, before anything that replicas
+ * acknowledge is confirmed. An unmanaged master begins a term only when it could confirm writes, so
+ * that one which never could does not outrank its replicas.
  */
 public final class Terms {
+
+  /** Announced in place of a view: the replicas leave the protocol. */
+  public static final String DISSOLVED = "dissolved";
 
   private final Engine engine;
   private final OwnParts parts;
@@ -28,16 +32,37 @@ public final class Terms {
 
   /** At the end of a turn. In a pause nothing goes into the stream, so that offsets stand still. */
   public void endOfTurn() {
-    if (!synced.isOn() || !isDue() || !synced.mayConfirm() || engine.pause().isActive()) {
+    if (!synced.isOn() || !isDue() || engine.pause().isActive()) {
       return;
     }
     List<Replica> online = parts.replicas().connected().stream().filter(Terms::confirms).toList();
-    if (online.size() >= parts.settings().syncReplicas.value()) {
-      long before = parts.history().offset();
-      parts.own().askForAcks(term.get());
-      online.forEach(replica -> replica.knowsTermAt = Math.min(replica.knowsTermAt, before + 1));
-      parts.own().askForAcks(); // An answer tells the offset before its question.
+    ServerState state = parts.participant().state();
+    if (state.leading()) {
+      announce(state.view().orElseThrow().toString(), online);
+    } else if (!parts.participant().isManaged()
+        && synced.mayConfirm()
+        && online.size() >= parts.settings().syncReplicas.value()) {
+      announce(term.get(), online);
     }
+  }
+
+  private void announce(String word, List<Replica> online) {
+    long before = parts.history().offset();
+    parts.own().askForAcks(word);
+    online.forEach(replica -> replica.knowsTermAt = Math.min(replica.knowsTermAt, before + 1));
+    parts.own().askForAcks(); // An answer tells the offset before its question.
+  }
+
+  /** With sync-replicas 0 a server leaves its lossless group, and a master dissolves it. */
+  public void switched() {
+    if (synced.isOn()) {
+      return;
+    }
+    if (parts.participant().state().leading()) {
+      parts.own().askForAcks(DISSOLVED);
+      parts.replicas().all().forEach(replica -> replica.knowsTermAt = Long.MAX_VALUE);
+    }
+    parts.participant().leave();
   }
 
   private boolean isDue() {

@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication.replica;
 
+import io.sentinelha.quorum.view.Position;
 import io.sentinelha.server.persist.load.SideLoad;
 import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
@@ -31,7 +32,8 @@ public final class Fetch implements MasterLinkOwner {
   private final Standing standing;
   private @Nullable MasterLink link;
   private String source = "";
-  private long wanted;
+  private long epoch;
+  private Position wanted = new Position("", 0);
 
   /** The epoch in which an attempt has failed, and why. */
   private long failedIn;
@@ -45,28 +47,43 @@ public final class Fetch implements MasterLinkOwner {
     this.standing = standing;
   }
 
-  /** Why nothing can be fetched in the epoch of our fence; null if it can. */
-  @Nullable String obstacle() {
-    if (failedIn == upstream.fencing().epoch()) {
+  /** Why nothing can be fetched in this epoch; null if it can. */
+  @Nullable String obstacle(long asked, boolean mayCopyAll) {
+    if (failedIn == asked) {
       return failure;
     }
-    return standing.mayGoOn() && upstream.isExact()
+    return mayCopyAll || (standing.mayGoOn() && upstream.isExact())
         ? null
         : "this replica does not know exactly where its data end";
   }
 
-  /** Begins unless it is under way: the order is repeated until it is done. */
-  void begin(Master from, long offset) {
+  /**
+   * Begins unless it is under way: the command is repeated until it is done.
+   *
+   * @param history that the source's data must belong to; empty if the source checks instead that
+   *     its data include ours
+   */
+  void begin(long asked, Master from, long offset, String history) {
     String name = from.host() + ":" + from.port();
     if (!name.equals(source)) {
       end();
     }
     source = name;
-    wanted = offset;
-    if (link == null && parts.history().offset() < wanted) {
-      log.info("fetching offsets {} to {} from {}", parts.history().offset(), wanted, source);
+    epoch = asked;
+    wanted = new Position(history, offset);
+    if (link == null && !isDone()) {
+      upstream.dropMaster();
+      log.info("fetching offsets {} to {} from {}", parts.history().offset(), offset, source);
       link = connector.dial(from, this, false);
     }
+  }
+
+  private boolean isDone() {
+    return isWanted(parts.participant().position());
+  }
+
+  private boolean isWanted(Position data) {
+    return wanted.history().isEmpty() ? data.offset() >= wanted.offset() : data.covers(wanted);
   }
 
   @Nullable MasterLink link() {
@@ -76,7 +93,7 @@ public final class Fetch implements MasterLinkOwner {
   /** Every now and then. */
   void tick() {
     MasterLink current = link;
-    if (current != null && parts.history().offset() >= wanted) {
+    if (current != null && isDone()) {
       log.info("fetched all that {} has, up to offset {}", source, parts.history().offset());
       end();
     } else if (current != null) {
@@ -104,7 +121,7 @@ public final class Fetch implements MasterLinkOwner {
   @Override
   public void introduce(Handshake handshake) {
     connector.introduce(handshake);
-    handshake.say(true, "REPLCONF", OPTION, Long.toString(upstream.fencing().epoch()));
+    handshake.say(true, "REPLCONF", OPTION, Long.toString(epoch));
   }
 
   @Override
@@ -114,7 +131,13 @@ public final class Fetch implements MasterLinkOwner {
 
   @Override
   public @Nullable String install(MasterLink from, SideLoad load) {
-    return upstream.install(from, load);
+    // A managed source does not check our data, and may have lost its own since its promise.
+    boolean unchecked =
+        parts.participant().isManaged()
+            && !new Position(from.dumpId(), from.dumpOffset()).covers(wanted);
+    return unchecked
+        ? "its data are not those that the leader named"
+        : upstream.install(from, load);
   }
 
   @Override
@@ -129,7 +152,9 @@ public final class Fetch implements MasterLinkOwner {
 
   @Override
   public void toldTerm(String term) {
-    parts.ranking().follow(term);
+    if (!parts.participant().isManaged()) {
+      parts.ranking().follow(term);
+    }
   }
 
   @Override
@@ -147,8 +172,8 @@ public final class Fetch implements MasterLinkOwner {
     if (refusal != null) {
       upstream.missedCommand().refused(refusal, source);
     }
-    if (loss != Loss.ENDED && parts.history().offset() < wanted) {
-      failedIn = upstream.fencing().epoch();
+    if (loss != Loss.ENDED && !isDone()) {
+      failedIn = epoch;
       failure = "fetching from " + source + " failed: " + Handshake.shown(why);
       log.warn("{}", failure);
     }

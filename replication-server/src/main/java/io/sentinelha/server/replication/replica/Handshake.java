@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication.replica;
 
+import io.sentinelha.server.replication.replica.MasterLinkOwner.Loss;
 import io.sentinelha.server.replication.wire.LinkOutput;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +26,12 @@ final class Handshake {
     /** The data come, and then the stream of a server that knows nothing of histories. */
     void old();
 
-    /** Not now: the same again in a while. */
-    void later(String why);
-
-    /** The other one does not want to become the master. */
-    void rejected(String why);
-
-    /** It came back without writes that we have. */
-    void lostWrites(String why);
-
-    /** It does not work this way. */
-    void failed(String why);
+    /** The handshake has ended without a stream. */
+    void failed(Loss loss, String why);
   }
+
+  /** Why a reply ends the handshake. */
+  record Objection(Loss loss, String why) {}
 
   private static final int ID_LENGTH = 40;
   private static final int LONGEST_SHOWN = 200;
@@ -49,7 +44,9 @@ final class Handshake {
   }
 
   /** A command whose answer has not come yet. */
-  private record Sent(String name, boolean mustWork) {}
+  interface Sent {
+    @Nullable Objection judge(String reply);
+  }
 
   private final Partner partner;
   private final LinkOutput output;
@@ -85,7 +82,20 @@ final class Handshake {
 
   /** Says something about ourselves. */
   void say(boolean mustWork, String... words) {
-    sent.add(new Sent(words[0], mustWork));
+    say(
+        reply -> {
+          if (reply.startsWith("-" + LostWrites.CODE)) {
+            return new Objection(Loss.OUTDATED, shown(reply));
+          }
+          return mustWork && !reply.startsWith("+")
+              ? new Objection(Loss.BROKEN, "Unable to " + words[0] + " to MASTER: " + shown(reply))
+              : null;
+        },
+        words);
+  }
+
+  void say(Sent about, String... words) {
+    sent.add(about);
     output.send(words);
   }
 
@@ -127,20 +137,15 @@ final class Handshake {
       fail("the master answers what it was not asked: '" + shown(line) + "'");
       return;
     }
-    if (line.startsWith("-" + LostWrites.CODE)) {
+    Objection objection = about.judge(line);
+    if (objection != null) {
       stage = Stage.OVER;
-      partner.lostWrites(shown(line));
-      return;
-    }
-    if (!line.startsWith("+") && about.mustWork()) {
-      fail("Unable to " + about.name() + " to MASTER: " + shown(line));
-      return;
-    }
-    if (sent.isEmpty() && wantsStream) {
+      partner.failed(objection.loss(), objection.why());
+    } else if (sent.isEmpty() && wantsStream) {
       ask();
     } else if (sent.isEmpty()) {
       stage = Stage.OVER;
-      partner.later("this replica is fenced, and has only told what it has");
+      partner.failed(Loss.NOT_NOW, "this replica is fenced, and has only told what it has");
     }
   }
 
@@ -162,10 +167,11 @@ final class Handshake {
     } else if (line.startsWith("-NOMASTERLINK")
         || line.startsWith("-LOADING")
         || line.startsWith("-MASTERDOWN")) {
-      partner.later(
+      partner.failed(
+          Loss.NOT_NOW,
           "Master is currently unable to PSYNC but should be in the future: " + shown(line));
     } else if (handsOver) {
-      partner.rejected("Failover target rejected psync request: " + shown(line));
+      partner.failed(Loss.REJECTED, "Failover target rejected psync request: " + shown(line));
     } else {
       output.raw("SYNC\r\n");
       partner.old();
@@ -174,7 +180,7 @@ final class Handshake {
 
   private void full(String[] words) {
     if (words.length < 3 || !isId(words[1]) || !words[2].matches("\\d{1,18}")) {
-      partner.failed("Master replied with wrong +FULLRESYNC syntax.");
+      partner.failed(Loss.BROKEN, "Master replied with wrong +FULLRESYNC syntax.");
       return;
     }
     partner.full(words[1], Long.parseLong(words[2]));
@@ -183,19 +189,19 @@ final class Handshake {
   private void partial(String line) {
     String rest = line.substring("+CONTINUE".length()).strip();
     if (from < 0) {
-      partner.failed("the master goes on with a stream that was not asked for");
+      partner.failed(Loss.BROKEN, "the master goes on with a stream that was not asked for");
     } else if (rest.isEmpty()) {
       partner.partial(null);
     } else if (isId(rest)) {
       partner.partial(rest);
     } else {
-      partner.failed("Master replied with wrong +CONTINUE syntax.");
+      partner.failed(Loss.BROKEN, "Master replied with wrong +CONTINUE syntax.");
     }
   }
 
   private void fail(String why) {
     stage = Stage.OVER;
-    partner.failed(why);
+    partner.failed(Loss.BROKEN, why);
   }
 
   private static boolean isId(String text) {

@@ -426,22 +426,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   }
 
   @Override
-  public void later(String why) {
-    lose(Loss.NOT_NOW, why);
-  }
-
-  @Override
-  public void lostWrites(String why) {
-    lose(Loss.OUTDATED, why);
-  }
-
-  @Override
-  public void rejected(String why) {
-    lose(Loss.REJECTED, why);
-  }
-
-  @Override
-  public void failed(String why) {
-    lose(Loss.BROKEN, why);
+  public void failed(Loss loss, String why) {
+    lose(loss, why);
   }
 }

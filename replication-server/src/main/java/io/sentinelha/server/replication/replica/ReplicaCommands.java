@@ -93,12 +93,24 @@ final class ReplicaCommands {
     if (call.client().attachment(LinkRole.class) != null) {
       throw CommandError.of("ERR Command is not valid when client is a replica.");
     }
+    long promised = parts.participant().state().promised().epoch();
+    if (given != null && given.value() < promised) {
+      throw CommandError.of(
+          "STALEEPOCH Epoch "
+              + given.value()
+              + " is over: this server has promised epoch "
+              + promised);
+    }
+    // Supervisors, ours and Redis Sentinel, give their orders in transactions. Such an order
+    // may be a repetition, or older than the fence.
+    boolean byHand = given == null && !call.engine().isInTransaction();
     if (args.is(1, "NO") && args.is(2, "ONE")) {
       if (upstream.isReplica()) {
         log.info(
             "MASTER MODE enabled (user request from '{}')", call.client().transport().remote());
         upstream.promote();
-      } else if (!call.engine().isInTransaction()) {
+      } else if (byHand && !parts.participant().state().leading()) {
+        parts.participant().leave();
         parts.ranking().await(List.of()); // What those replicas have may go.
       }
       call.reply().ok();
@@ -109,9 +121,6 @@ final class ReplicaCommands {
       throw stale(given.value());
     }
     boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
-    // Supervisors, ours and Redis Sentinel, give their orders in transactions. Such an order
-    // may be a repetition, or older than the fence.
-    boolean byHand = given == null && !call.engine().isInTransaction();
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
     if (sameAsNow && !(byHand && (refuses || upstream.fencing().isUp()))) {
       log.info(
@@ -179,6 +188,8 @@ final class ReplicaCommands {
         throw stale(epoch);
       }
       upstream.unfence();
+    } else if (parts.participant().state().isWaitingIn(epoch) && upstream.link() == null) {
+      upstream.reconnect();
     }
     call.reply().ok();
   }
@@ -226,36 +237,52 @@ final class ReplicaCommands {
     return CommandError.of("ERR the fence cannot be written, so nothing is fenced: see the log");
   }
 
-  /** REPLICATION FETCH epoch host port offset. */
+  /** REPLICATION FETCH epoch host port offset [history]. */
   private void fetch(Call call) {
     long epoch = epochOf(call);
     Master source = address(call.args(), 3);
     long offset = call.args().number(5);
-    if (epoch < upstream.fencing().epoch()) {
+    if (call.args().count() > 7) {
+      throw CommandError.SYNTAX;
+    }
+    String history = call.args().count() == 7 ? call.args().text(6) : "";
+    boolean promised =
+        !history.isEmpty()
+            && parts.participant().state().isWaitingIn(epoch)
+            && !upstream.isLinkUp();
+    if (!promised && epoch < upstream.fencing().epoch()) {
       throw stale(epoch);
     }
-    if (!upstream.fencing().isUp() || epoch != upstream.fencing().epoch()) {
+    if (!promised && (!upstream.fencing().isUp() || epoch != upstream.fencing().epoch())) {
       throw CommandError.of("ERR this replica is not fenced in epoch " + epoch);
     }
-    String obstacle = upstream.fetch().obstacle();
+    String obstacle = upstream.fetch().obstacle(epoch, promised);
     if (obstacle != null) {
       throw CommandError.of("ERR " + obstacle);
     }
-    upstream.fetch().begin(source, offset);
+    upstream.fetch().begin(epoch, source, offset, promised ? history : "");
     call.reply().ok();
   }
 
   private static void help(Call call) {
     String[] lines = {
       "REPLICATION <subcommand> [<arg> [value] [opt] ...]. Subcommands are:",
+      "ADD <id>@<host>:<port>",
+      "    Add a replica that has caught up to the replica set of this master.",
       "DEMOTE <epoch> <host> <port>",
       "    Like FENCE, but a master becomes a replica of that server first.",
       "EPOCH <epoch>",
       "    The next REPLICAOF of this connection is refused while a fence of a later epoch is up.",
       "FENCE <epoch>",
       "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
-      "FETCH <epoch> <host> <port> <offset>",
+      "FETCH <epoch> <host> <port> <offset> [<replid>]",
       "    Get the stream up to <offset> from another replica that is fenced in the same epoch.",
+      "LEAD <view> <run-id>",
+      "    Start confirming writes as the master of the promised term.",
+      "PROMISE <epoch>.<nonce>",
+      "    Neither lead nor replicate in an earlier term. INFO shows the promise and the rank.",
+      "REMOVE <id>|<host>:<port> [FORCE]",
+      "    Remove a stopped server from the replica set. FORCE needs no quorum: it must never return.",
       "UNFENCE <epoch>",
       "    Follow the former master again, unless a fence of a later epoch is up.",
       "HELP",

@@ -8,6 +8,7 @@ import io.sentinelha.server.persist.file.StreamPosition;
 import io.sentinelha.server.persist.load.SideLoad;
 import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
+import io.sentinelha.server.replication.view.Participant;
 import io.sentinelha.server.replication.wire.Dialer;
 import io.sentinelha.server.replication.wire.IncomingDump;
 import java.io.IOException;
@@ -44,6 +45,9 @@ public final class Upstream implements MasterLinkOwner {
   private final ReplicaCommands commands;
   private @Nullable Executor helper;
   private @Nullable MasterLink link;
+
+  /** Of the current link; null unless it began with sync-replicas. */
+  private @Nullable ViewFollower follower;
 
   /** Whether the master is to be told that it becomes one. */
   private boolean handsOver;
@@ -85,6 +89,7 @@ public final class Upstream implements MasterLinkOwner {
     commands.register(registry);
     registry.beforeStart(this::start);
     registry.cron(this::cron);
+    parts.settings().syncReplicas.onChange(this::relink);
   }
 
   /**
@@ -106,6 +111,20 @@ public final class Upstream implements MasterLinkOwner {
   public void close() {
     connector.use(null);
     drop();
+  }
+
+  /** A replica names its member id in the handshake only with sync-replicas. */
+  private void relink() {
+    if (isLinkUp() && (follower != null) != (parts.settings().syncReplicas.value() > 0)) {
+      reconnect();
+    }
+  }
+
+  /** Tries the master now instead of at the next retry. */
+  void reconnect() {
+    drop();
+    retries.reset();
+    connectSoon();
   }
 
   private void start() {
@@ -216,11 +235,16 @@ public final class Upstream implements MasterLinkOwner {
   private void becomeReplicaOf(Master master, boolean byHand) {
     boolean wasMaster = !engine.isReplica();
     drop();
+    if (parts.participant().state().leading()) {
+      parts.participant().stepDown();
+      parts.replicas().disconnectAll();
+    }
     if (wasMaster) {
       lostWrites.demoted(parts.history(), confirmed.getAsLong());
     } else if (!master.sameAs(replicaOf.master())) {
       lostWrites.redirected(parts.history(), fencing.isUp() && standing.mayGoOn());
     } else if (byHand && (lostWrites.hasRefused() || emptyMasters.hasRefused())) {
+      parts.participant().leave();
       lostWrites.letGo();
     }
     for (Client client : engine.blocking().all()) {
@@ -297,10 +321,8 @@ public final class Upstream implements MasterLinkOwner {
 
   /** Goes on with the master that was followed before the fence. */
   void unfence() {
-    drop();
     fencing.lift();
-    retries.reset();
-    connectSoon();
+    reconnect();
   }
 
   private void drop() {
@@ -308,7 +330,8 @@ public final class Upstream implements MasterLinkOwner {
     dropMaster();
   }
 
-  private void dropMaster() {
+  /** Closes the link to the master; the next retry opens it again if that is allowed. */
+  public void dropMaster() {
     MasterLink current = link;
     if (current != null) {
       current.end();
@@ -328,6 +351,7 @@ public final class Upstream implements MasterLinkOwner {
       connect();
     }
     fetch.tick();
+    relink();
     if (engine.now() - lastSecondMillis >= Retries.SECOND) {
       lastSecondMillis = engine.now();
       fetch.everySecond();
@@ -348,6 +372,7 @@ public final class Upstream implements MasterLinkOwner {
     if (master == null
         || !connector.isOpen()
         || link != null
+        || (fetch.link() != null && parts.participant().isManaged())
         || (fencing.isUp() && parts.settings().syncReplicas.value() == 0)
         || engine.keys().isLoading()
         || !retries.isDue()) {
@@ -364,7 +389,18 @@ public final class Upstream implements MasterLinkOwner {
   @Override
   public void introduce(Handshake handshake) {
     connector.introduce(handshake);
-    lostWrites.tell(handshake, standing, parts.history());
+    Participant participant = parts.participant();
+    ViewFollower next =
+        parts.settings().syncReplicas.value() > 0 ? new ViewFollower(participant) : null;
+    follower = next;
+    if (next != null) {
+      // The master of a FAILOVER leads no term yet; it refuses the PSYNC after it has taken over.
+      Handshake.Sent judge = handsOver ? reply -> null : next::judge;
+      handshake.say(judge, "REPLCONF", ViewFollower.OPTION, participant.state().id());
+    }
+    if (!participant.isManaged()) {
+      lostWrites.tell(handshake, standing, parts.history());
+    }
     if (fencing.isUp()) {
       handshake.askForNothing(); // A master that came back with less must hear of it all the same.
     }
@@ -395,7 +431,9 @@ public final class Upstream implements MasterLinkOwner {
   @Override
   public @Nullable String install(MasterLink from, SideLoad load) {
     String refusal =
-        load.keys() > 0 ? null : emptyMasters.refusal(from, parts.history(), replicaOf.get());
+        load.keys() > 0 || parts.participant().isManaged()
+            ? null
+            : emptyMasters.refusal(from, parts.history(), replicaOf.get());
     if (refusal != null) {
       return refusal;
     }
@@ -425,7 +463,8 @@ public final class Upstream implements MasterLinkOwner {
   /** Where replies rest on it, only what would be here again after a kill. */
   @Override
   public long acknowledgeable() {
-    if (parts.settings().syncReplicas.value() == 0 || parts.persistence().catchUp()) {
+    ViewFollower views = follower;
+    if (views == null || (parts.persistence().catchUp() && views.mayAcknowledge())) {
       acknowledged = parts.history().offset();
     }
     return acknowledged;
@@ -433,7 +472,10 @@ public final class Upstream implements MasterLinkOwner {
 
   @Override
   public void toldTerm(String term) {
-    parts.ranking().follow(term);
+    ViewFollower views = follower;
+    if (views == null || !views.announced(term)) {
+      parts.ranking().follow(term);
+    }
   }
 
   @Override
@@ -461,6 +503,9 @@ public final class Upstream implements MasterLinkOwner {
     log.warn("{}: {}: {}", what, master, why);
     if (loss == Loss.OUTDATED) {
       lostWrites.told(master, parts.history());
+    } else if (loss == Loss.NOT_NOW && parts.participant().isManaged()) {
+      lostWrites.accepted();
+      handedOver();
     } else if (loss == Loss.NOT_NOW && fencing.isUp()) {
       lostWrites.accepted();
     }

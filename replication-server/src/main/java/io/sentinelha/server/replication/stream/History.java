@@ -1,5 +1,8 @@
 package io.sentinelha.server.replication.stream;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Which history the data belong to, and how far it has come. Two servers with the same id and the
  * same offset have the same data. After a change of masters the history before goes on under
@@ -14,7 +17,7 @@ public final class History {
   private String previousId = NONE;
   private long secondOffset = -1;
   private long offset;
-  private Runnable beforeChange = () -> {};
+  private final List<Runnable> beforeChange = new ArrayList<>();
 
   public History(String id) {
     this.id = id;
@@ -22,7 +25,7 @@ public final class History {
 
   /** Runs this before the data get another id. */
   public void beforeChange(Runnable listener) {
-    beforeChange = listener;
+    beforeChange.add(listener);
   }
 
   /** 40 hex digits. */
@@ -51,7 +54,7 @@ public final class History {
 
   /** Goes on under another id, and remembers this one. */
   public void shift(String newId) {
-    beforeChange.run();
+    beforeChange.forEach(Runnable::run);
     previousId = id;
     secondOffset = offset + 1;
     id = newId;
@@ -59,14 +62,14 @@ public final class History {
 
   /** Another history begins: nobody who knows this one can go on. The offset stays. */
   public void renew(String newId) {
-    beforeChange.run();
+    beforeChange.forEach(Runnable::run);
     id = newId;
     forgetPrevious();
   }
 
   /** The data are those of another server now. */
   public void adopt(String newId, long newOffset) {
-    beforeChange.run();
+    beforeChange.forEach(Runnable::run);
     id = newId;
     offset = newOffset;
     forgetPrevious();

@@ -38,6 +38,9 @@ public final class ReplicationSettings {
   /** Milliseconds after which such a reply is an error. */
   public final LongSetting syncTimeout = LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST);
 
+  /** Seconds after which an absent replica leaves the replica set; 0 = never. */
+  public final LongSetting memberTimeout = LongSetting.of("sync-member-timeout", 60, 0, MOST);
+
   /** Whether, with sync-replicas, replies that reveal data wait for replicas too. */
   public final BoolSetting syncReads = new BoolSetting("sync-reads", false);
 
@@ -97,6 +100,7 @@ public final class ReplicationSettings {
             handsOver,
             syncReplicas,
             syncTimeout,
+            memberTimeout,
             syncReads,
             timeout,
             masterUser,

@@ -1,0 +1,106 @@
+package io.sentinelha.server.replication.master;
+
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.ServerState;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.view.Participant;
+import java.util.HashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The master's side of its view: which acknowledgements count, and changes of the replica set. */
+public final class ReplicaSetKeeper {
+
+  private static final Logger log = LoggerFactory.getLogger(ReplicaSetKeeper.class);
+
+  private final Engine engine;
+  private final OwnParts parts;
+  private final Participant participant;
+
+  /** By member id: since when it has not been replicating from this master. */
+  private final Map<String, Long> absentSince = new HashMap<>();
+
+  public ReplicaSetKeeper(Engine engine, OwnParts parts) {
+    this.engine = engine;
+    this.parts = parts;
+    this.participant = parts.participant();
+  }
+
+  /** The offset up to which writes are confirmed; -1 if there is none. */
+  long confirmedOffset() {
+    ServerState state = participant.state();
+    return state.leading() && participant.isDataAsDurableAsSaved()
+        ? state.view().orElseThrow().confirmedOffset(this::offsetOf)
+        : -1;
+  }
+
+  private long offsetOf(String id) {
+    if (id.equals(participant.state().id())) {
+      return parts.history().offset();
+    }
+    Replica replica = parts.replicas().member(id);
+    return replica == null ? -1 : replica.acknowledgedInTerm();
+  }
+
+  /** Whether a server has stored the current view, and so has caught up. */
+  public boolean hasStoredView(String id) {
+    return offsetOf(id) >= 0;
+  }
+
+  /** Stores a changed view and has it announced. Returns false if it cannot be saved. */
+  public boolean amend(View next) {
+    if (!participant.save(participant.state().amend(next))) {
+      return false;
+    }
+    log.info("View of this master: {}", next);
+    parts.replicas().all().forEach(replica -> replica.knowsTermAt = Long.MAX_VALUE);
+    return true;
+  }
+
+  /** Completes a change of the replica set once enough members have stored it. */
+  public void commit() {
+    View view = participant.state().view().orElse(null);
+    if (view != null && view.sets().size() > 1 && participant.state().leading()) {
+      View committed = view.commit(this::hasStoredView);
+      if (!committed.equals(view)) {
+        amend(committed);
+      }
+    }
+  }
+
+  /** Ten times a second: applies sync-replicas and sync-member-timeout to the replica set. */
+  public void cron() {
+    if (!participant.state().leading()) {
+      absentSince.clear();
+      return;
+    }
+    View view = participant.state().view().orElseThrow();
+    int k = (int) Math.min(parts.settings().syncReplicas.value(), 999_999_999);
+    ReplicaSet wanted = new ReplicaSet(k, view.newestSet().members());
+    for (Member member : view.newestSet().members()) {
+      // With fewer than 2k+1 members, one more failure would block the next change of the set.
+      if (isOverdue(member) && wanted.members().size() > 2L * k + 1) {
+        log.warn("Replica {} has been absent for sync-member-timeout and is removed", member);
+        wanted = wanted.without(member);
+      }
+    }
+    if (!wanted.equals(view.newestSet())) {
+      amend(view.propose(wanted));
+    }
+    commit();
+  }
+
+  private boolean isOverdue(Member member) {
+    String id = member.id();
+    if (id.equals(participant.state().id()) || parts.replicas().member(id) != null) {
+      absentSince.remove(id);
+      return false;
+    }
+    long millis = 1000 * parts.settings().memberTimeout.value();
+    return millis > 0
+        && engine.now() - absentSince.computeIfAbsent(id, any -> engine.now()) > millis;
+  }
+}

@@ -1,0 +1,208 @@
+package io.sentinelha.server.replication.view;
+
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ServerState;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.resp.config.Settings;
+import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.persist.Persistence;
+import io.sentinelha.server.persist.file.StreamPosition;
+import io.sentinelha.server.replication.rank.Ranking;
+import io.sentinelha.server.replication.stream.History;
+import io.sentinelha.server.replication.stream.ReplicationSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds this server's {@link ServerState}, and writes each new one to disk before it takes effect.
+ * A server is <em>managed</em> from its first promise or view on. Until then {@link Ranking} keeps
+ * its rank, and any replica confirms its writes.
+ */
+public final class Participant {
+
+  private static final Logger log = LoggerFactory.getLogger(Participant.class);
+  private static final int ID_LENGTH = 12;
+
+  private final Engine engine;
+  private final Persistence persistence;
+  private final History history;
+  private final Ranking ranking;
+  private final ReplicationSettings settings;
+
+  private ServerState state;
+  private String savedDurability = Persistence.VOLATILE;
+  private boolean saveFails;
+
+  public Participant(
+      Engine engine,
+      Persistence persistence,
+      History history,
+      Ranking ranking,
+      ReplicationSettings settings) {
+    this.settings = settings;
+    this.engine = engine;
+    this.persistence = persistence;
+    this.history = history;
+    this.ranking = ranking;
+    this.state = newMember();
+    history.beforeChange(this::leaveHistory);
+  }
+
+  private ServerState newMember() {
+    return ServerState.initial(engine.newId().substring(0, ID_LENGTH));
+  }
+
+  public ServerState state() {
+    return state;
+  }
+
+  public boolean isManaged() {
+    return !state.promised().equals(Term.NONE);
+  }
+
+  public Position position() {
+    return new Position(history.id(), history.offset());
+  }
+
+  /** Reads the file, before the data are loaded. */
+  public void open() {
+    ViewFile.read(persistence.folder())
+        .ifPresent(
+            file -> {
+              state = file.state();
+              savedDurability = file.durability();
+            });
+    if (isManaged()) {
+      requireSyncReplicas(); // A master without it would acknowledge writes alone.
+    }
+  }
+
+  /** The data have been loaded; null if they name no position. */
+  public void restarted(@Nullable StreamPosition loaded) {
+    if (!isManaged()) {
+      return;
+    }
+    Position end = loaded == null ? position() : new Position(loaded.id(), loaded.certainOffset());
+    ServerState next = state.restart(end, loaded != null && persistence.hasKept(savedDurability));
+    if (!next.witness()) {
+      log.warn(
+          "This server may have lost acknowledged writes while it was down. It counts toward a"
+              + " failover's quorum again when it has caught up with a master");
+    }
+    boolean goesOn = loaded != null && loaded.isExact() && engine.isReplica();
+    adopt(goesOn ? next : next.leaveHistory(end));
+    if (!goesOn && engine.isReplica()) {
+      history.renew(engine.newId()); // An estimated offset must not pass for an exact position.
+    }
+  }
+
+  /** The state in which a promise is judged: a first one builds on the rank and fence so far. */
+  public ServerState beforePromise(long fencedIn) {
+    if (isManaged()) {
+      return state;
+    }
+    Rank rank = Objects.requireNonNullElse(ranking.rank(), Rank.NONE);
+    Term floor = new Term(Math.max(fencedIn, rank.term().epoch()), 0);
+    String growsIn = ranking.isInTerm() ? history.id() : "";
+    boolean witness = !rank.equals(Rank.NONE);
+    return new ServerState(state.id(), floor, Optional.empty(), rank, growsIn, witness, false);
+  }
+
+  /** Writes a state to disk and takes it. Returns false, with nothing changed, if that fails. */
+  public boolean save(ServerState next) {
+    // An append-only file that was just turned on counts when its first rewrite has finished.
+    boolean notYet = savedDurability.equals(Persistence.VOLATILE) && !persistence.catchUp();
+    String durability = notYet ? Persistence.VOLATILE : persistence.durability();
+    try {
+      persistence.markPosition(!durability.equals(savedDurability));
+      new ViewFile(next, durability).write(persistence.folder());
+    } catch (IOException e) {
+      if (!saveFails) {
+        log.error(
+            "replication.view cannot be written in {}: {}. Until it can, this server makes no"
+                + " promise and confirms no write in a new term",
+            persistence.folder(),
+            e.toString());
+      }
+      saveFails = true;
+      return false;
+    }
+    boolean joins = !isManaged();
+    saveFails = false;
+    savedDurability = durability;
+    state = next;
+    if (joins && isManaged()) {
+      ranking.await(List.of());
+      ranking.giveUp();
+      requireSyncReplicas();
+    }
+    return true;
+  }
+
+  /** For a state that claims less than the one before: it holds even if it cannot be saved. */
+  private void adopt(ServerState next) {
+    if (!save(next)) {
+      state = next;
+      savedDurability = ""; // No write is acknowledged until a save succeeds.
+    }
+  }
+
+  private void requireSyncReplicas() {
+    if (settings.syncReplicas.value() == 0) {
+      int k = state.view().map(view -> view.newestSet().syncReplicas()).orElse(1);
+      log.warn("This server belongs to a lossless group, so sync-replicas is set to {}", k);
+      try {
+        engine.settings().change(Map.of(settings.syncReplicas.name(), Integer.toString(k)));
+      } catch (Settings.RefusedException e) {
+        throw new IllegalStateException(e);
+      }
+    }
+  }
+
+  private void leaveHistory() {
+    if (state.history().equals(history.id())) {
+      adopt(state.leaveHistory(position()));
+    }
+  }
+
+  public void stepDown() {
+    state = state.stepDown();
+  }
+
+  /** An operator takes this server out of its group. To the group, that is a lost disk. */
+  public void leave() {
+    if (isManaged()) {
+      log.warn("This server leaves its lossless group, and forgets its promise and its rank");
+      adopt(newMember());
+    }
+  }
+
+  /** Whether the data would be there again after the kind of restart that the file names. */
+  public boolean isDataAsDurableAsSaved() {
+    if (!persistence.catchUp()) {
+      return savedDurability.equals(Persistence.VOLATILE);
+    }
+    return savedDurability.equals(persistence.durability()) || save(state);
+  }
+
+  /** The fields of INFO replication. */
+  public void info(BiConsumer<String, Object> line) {
+    line.accept("replication_member", state.id());
+    line.accept("replication_durability", persistence.durability().split(":", 2)[0]);
+    if (isManaged()) {
+      line.accept("replication_rank", state.rankAt(position()));
+      line.accept("replication_promised", state.promised());
+      state.view().ifPresent(view -> line.accept("replication_view", view));
+      line.accept("replication_witness", state.witness() ? 1 : 0);
+      line.accept("replication_leading", state.leading() ? 1 : 0);
+    }
+  }
+}
