@@ -81,11 +81,15 @@ final class SecondFailureTest {
   }
 
   @Test
-  void theLastReplicaReplacesAnEmptySuccessorWithoutTheFirstPrimary() {
+  void theLastReplicaReplacesAnEmptySuccessorOnceTheFirstMasterIsBack() {
     theFirstDies();
     theThirdFollowsTheSecond();
     second().kill();
     second().restart(Start.EMPTY);
+    world.run(10_000);
+    assertThat(third().isPrimary()).as("the first may have confirmed later writes").isFalse();
+
+    first().restart();
 
     assertTakesOver(third(), LAST_OF_THE_SECOND);
   }

@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
-import io.sentinelha.core.engine.model.LastReport;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Epoch;
@@ -94,44 +93,14 @@ public final class Lossless {
         .toList();
   }
 
-  /** How many must be cut off: all but k−1 of those that may have confirmed writes. */
+  /**
+   * How many replicas must be fenced: all but k−1. A replica that is down counts too, because it
+   * may have returned and confirmed writes since this supervisor last saw it.
+   */
   static long needed(WatchedPrimary primary) {
     int confirming = primary.settings.enforcedGuard().syncReplicas();
-    long mayHave =
-        primary.replicas().stream()
-            .filter(r -> mayHaveTheLast(primary, r) && !isPredecessor(r))
-            .count();
+    long mayHave = primary.replicas().stream().filter(r -> !isPredecessor(r)).count();
     return Math.max(1, mayHave - confirming + 1);
-  }
-
-  /**
-   * Whether a replica may have a write that the others lack. Not if the primary's process has
-   * ended, the replica was gone already when it last reported, without it, and another has all that
-   * the primary had then. A primary that is only cut off may have met the replica again since, and
-   * a report from before its promotion tells of no replicas at all.
-   */
-  private static boolean mayHaveTheLast(WatchedPrimary primary, DataNode replica) {
-    return !replica.isDown()
-        || lastWords(primary)
-            .filter(last -> replica.link.view().lastValidReply() < last.at())
-            .filter(last -> !last.attached().contains(replica.address))
-            .filter(
-                last ->
-                    primary.replicas().stream()
-                        .anyMatch(other -> !other.isDown() && hasAllOf(last.history(), other)))
-            .isEmpty();
-  }
-
-  /** The last report of the process that had the data, if that has ended. */
-  private static Optional<LastReport> lastWords(WatchedPrimary primary) {
-    DataNode leading = primary.node();
-    return leading
-        .comeback
-        .beforeLoss(primary)
-        .or(
-            () ->
-                LastReport.of(leading)
-                    .filter(any -> leading.hasLed && leading.link.isRefusedAgain()));
   }
 
   /**
@@ -148,11 +117,6 @@ public final class Lossless {
         && replica.history.isPresent()
         && replica.history.map(History::id).equals(leading.history.map(History::previousId))
         && replica.primary.replicas().stream().anyMatch(Lossless::isSuccessor);
-  }
-
-  private static boolean hasAllOf(History reported, DataNode replica) {
-    return replica.offset >= reported.offset()
-        && replica.history.filter(h -> h.id().equals(reported.id())).isPresent();
   }
 
   /** Among whom to choose. */

@@ -1,12 +1,10 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
-import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Times;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,8 +19,6 @@ public final class Comeback {
 
   private Optional<History> history = Optional.empty();
   private long keys;
-  private long reportedAt = Times.NEVER;
-  private List<Endpoint> attached = List.of();
 
   /** Since when the primary serves and has data. */
   private long servingSince = Times.NEVER;
@@ -43,8 +39,6 @@ public final class Comeback {
             .anyMatch(r -> r.history.map(History::id).equals(stream) && r.keys.orElse(0) > 0)) {
       history = before.history;
       keys = before.keys.orElse(0);
-      reportedAt = before.infoMadeSince;
-      attached = before.attached;
     }
   }
 
@@ -78,11 +72,6 @@ public final class Comeback {
     return history;
   }
 
-  /** What it said last before it came back with less; empty unless it did. */
-  public Optional<LastReport> beforeLoss(WatchedPrimary primary) {
-    return lost(primary).map(before -> new LastReport(before, reportedAt, attached));
-  }
-
   private boolean hasMore(DataNode node, DataNode replica) {
     String stream = history.map(History::id).orElse("");
     History now = node.history.orElseThrow();
@@ -111,8 +100,6 @@ public final class Comeback {
   void pass(Archive archive) {
     history = archive.optional(History.class, history);
     keys = archive.number(keys);
-    reportedAt = archive.number(reportedAt);
-    attached = archive.list(Endpoint.class, attached);
     servingSince = archive.number(servingSince);
   }
 }

@@ -60,9 +60,6 @@ public final class DataNode {
   private long infoSentAt = Times.NEVER;
   private boolean infoInFlight;
 
-  /** When the oldest question was put that is open, or was answered last. */
-  private long firstOpenInfoAt = Times.NEVER;
-
   /** Questions that are open still and were put before the last one. */
   private int earlierInfos;
 
@@ -80,9 +77,6 @@ public final class DataNode {
   public boolean returnedInRole;
 
   public long infoAt = Times.NEVER;
-
-  /** The last report was made at this moment or later; it may have been long on its way. */
-  long infoMadeSince = Times.NEVER;
 
   public String infoText = "";
   public Optional<History> history = Optional.empty();
@@ -218,7 +212,6 @@ public final class DataNode {
     if (infoInFlight) {
       earlierInfos++;
     }
-    firstOpenInfoAt = infoInFlight ? firstOpenInfoAt : ctx.now;
     infoInFlight = true;
     infoSentAt = ctx.now;
     link.send(ctx, new Request.Info(), settings.renamedCommands());
@@ -276,7 +269,6 @@ public final class DataNode {
     cutOff.reportCame();
     comeback.reported(this, now);
     infoAt = now;
-    infoMadeSince = firstOpenInfoAt;
     infoText = info.text();
   }
 
@@ -430,8 +422,6 @@ public final class DataNode {
     announced = archive.flag(announced);
     refusesEmpty = archive.flag(refusesEmpty);
     keepsMore = archive.flag(keepsMore);
-    firstOpenInfoAt = archive.number(firstOpenInfoAt);
-    infoMadeSince = archive.number(infoMadeSince);
     rank = archive.optional(Rank.class, rank);
     keepsMoreSince = archive.number(keepsMoreSince);
     isIncomplete = archive.flag(isIncomplete);

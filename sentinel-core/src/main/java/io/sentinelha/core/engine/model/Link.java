@@ -373,11 +373,6 @@ public final class Link {
     return refusedSince != Times.NEVER;
   }
 
-  /** The same beyond doubt: one reset may come from the way there, and the next attempt work. */
-  public boolean isRefusedAgain() {
-    return !command.isOpen() && refusedMillis() > 0;
-  }
-
   /**
    * Starts the count of silence anew: the node gets a new task, and the time that it was silent in
    * the old one must not count.

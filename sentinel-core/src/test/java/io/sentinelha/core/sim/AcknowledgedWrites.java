@@ -1,0 +1,57 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes directly to data servers, as a pinned client does, and records each acknowledgement. */
+final class AcknowledgedWrites {
+
+  private final World world;
+  private final List<Integer> acknowledged = new ArrayList<>();
+
+  AcknowledgedWrites(World world) {
+    this.world = world;
+  }
+
+  /** Sends one write, which the server may reject or never acknowledge. */
+  void write(DataServer server) {
+    int id = world.newWrite();
+    if (server.isRunning() && server.write(id) == DataServer.Outcome.TAKEN) {
+      server.whenConfirmed(() -> acknowledged.add(id));
+    }
+  }
+
+  void writeUntilAcknowledged(DataServer server) {
+    int before = acknowledged.size();
+    for (int i = 0; i < 100 && acknowledged.size() == before; i++) {
+      write(server);
+      world.run(100);
+    }
+    assertThat(acknowledged).as("acknowledged writes").hasSizeGreaterThan(before);
+  }
+
+  /** Waits for the group to settle; its master must be writable and have every recorded write. */
+  void assertAllSurvive() {
+    world.run(30_000);
+    world.until("the group settles on one master", () -> settledMaster().isPresent(), 60_000);
+    DataServer master = settledMaster().orElseThrow();
+    writeUntilAcknowledged(master);
+    assertThat(acknowledged.stream().filter(id -> !master.data().contains(id)))
+        .as("acknowledged writes that the master lacks")
+        .isEmpty();
+  }
+
+  private Optional<DataServer> settledMaster() {
+    return world.servers().stream()
+        .filter(master -> master.isPrimary() && world.allName(master))
+        .filter(master -> world.servers().stream().allMatch(s -> s == master || follows(s, master)))
+        .findFirst();
+  }
+
+  private static boolean follows(DataServer replica, DataServer master) {
+    return replica.isLinked() && replica.follows().equals(Optional.of(master.address));
+  }
+}
