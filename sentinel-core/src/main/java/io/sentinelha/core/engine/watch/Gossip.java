@@ -12,6 +12,7 @@ import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,8 @@ public final class Gossip {
     }
     if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {
       Endpoint to = primary.known(hello.primary());
-      if (primary.has(to) || ctx.isClear(to.host(), primary.name)) {
+      if (!mayBeSuperseded(primary, opinion, config)
+          && (primary.has(to) || ctx.isClear(to.host(), primary.name))) {
         follow(primary, opinion.peer, to, config);
       }
     }
@@ -92,6 +94,23 @@ public final class Gossip {
     } else {
       primary.viewChanged();
     }
+  }
+
+  /**
+   * Whether a lossless group must ignore a configuration because this supervisor has voted in a
+   * later epoch. The winner of that epoch may keep the old master, and so discard every write that
+   * is acknowledged under the older configuration. If a majority has adopted it without this
+   * supervisor, it is committed and the later election has failed.
+   */
+  private boolean mayBeSuperseded(WatchedPrimary primary, Opinion sender, Epoch config) {
+    if (!primary.settings.isLossless() || !primary.votes.epoch().isAfter(config)) {
+      return false;
+    }
+    long adopters =
+        primary.opinions().stream()
+            .filter(o -> ctx.isVoter(o.peer.runId) && (o == sender || o.configEpoch.equals(config)))
+            .count();
+    return adopters < Ballot.majority(primary.voters());
   }
 
   /** Finds the sender among those that watch the primary, or makes its acquaintance. */
