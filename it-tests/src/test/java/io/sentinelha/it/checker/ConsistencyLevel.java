@@ -1,0 +1,17 @@
+package io.sentinelha.it.checker;
+
+import java.util.Locale;
+
+/** The {@code write-safety} level that a group is configured with and checked against. */
+enum ConsistencyLevel {
+  LOSSLESS,
+  LINEARIZABLE;
+
+  boolean forbids(Anomaly.Type type) {
+    return this == LINEARIZABLE || (type != Anomaly.Type.STALE && type != Anomaly.Type.DIRTY);
+  }
+
+  String configValue() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
