@@ -3,6 +3,7 @@
 .PHONY: help build fmt check test it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults dist chaos docs clean
+.PHONY: history-check upgrade-check
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -50,6 +51,12 @@ mutations: ## the table of deliberate faults in the rules, and how many seeds fi
 chaos: ## random faults in containers for MINUTES (default 30) from SEED (default 1)
 	bin/ensure-docker
 	$(MVN) package -pl it-tests -am -Dtest=SeededChaosTest -Dchaos.minutes=$(or $(MINUTES),30) -Dchaos.seed=$(or $(SEED),1) -Dsurefire.failIfNoSpecifiedTests=false
+
+history-check: ## clients' histories under faults: MINUTES (30), SEED (1), LEVEL (lossless), more options in ARGS
+	bin/checker history --minutes $(or $(MINUTES),30) --seed $(or $(SEED),1) --level $(or $(LEVEL),lossless) $(ARGS)
+
+upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: a build of fba73d48); ARGS
+	bin/checker upgrade --old "$(or $(OLD),$$(bin/checker build fba73d48))" $(ARGS)
 
 demo: ## one failover on this machine, with figures
 	bin/sentinel demo

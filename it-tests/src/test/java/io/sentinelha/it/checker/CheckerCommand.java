@@ -1,0 +1,213 @@
+package io.sentinelha.it.checker;
+
+import io.sentinelha.group.Scratch;
+import io.sentinelha.it.checker.CheckerRun.FaultSchedule;
+import io.sentinelha.it.checker.CheckerRun.RunResult;
+import io.sentinelha.it.checker.Implementation.SentinelHa;
+import io.sentinelha.it.checker.Implementation.StockRedis;
+import io.sentinelha.it.checker.NamespaceGroup.GroupSpec;
+import io.sentinelha.it.checker.RollingUpgrade.UpgradeOrder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
+/** The long runs, behind {@code bin/checker}. */
+@Command(
+    name = "bin/checker",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    footer = "Exit status: 0 passed, 1 a violation or an aborted run, 2 a usage error.")
+public final class CheckerCommand {
+
+  /** Beyond down-after: how soon after a heal the group must acknowledge a write. */
+  private static final Duration RECOVERY_ALLOWANCE = Duration.ofSeconds(3);
+
+  enum ScheduleName {
+    RANDOM,
+    SPLIT_BRAIN,
+    STALE_REPLICA
+  }
+
+  @Spec private CommandLine.Model.CommandSpec command;
+
+  @Option(
+      names = "--launcher",
+      scope = ScopeType.INHERIT,
+      defaultValue = "${sys:checker.launcher}",
+      description = "The bin/sentinel under test.")
+  private Path launcher;
+
+  @Option(
+      names = "--keep",
+      scope = ScopeType.INHERIT,
+      description = "Keep the logs of a run that passes.")
+  private boolean keep;
+
+  private CheckerCommand() {}
+
+  public static void main(String[] args) {
+    System.exit(
+        new CommandLine(new CheckerCommand())
+            .registerConverter(ScheduleName.class, text -> ScheduleName.valueOf(constantName(text)))
+            .registerConverter(UpgradeOrder.class, text -> UpgradeOrder.valueOf(constantName(text)))
+            .setCaseInsensitiveEnumValuesAllowed(true)
+            .execute(args));
+  }
+
+  @Command(description = "Check the clients' history under partitions, kills and pauses.")
+  int history(
+      @Option(
+              names = "--level",
+              defaultValue = "lossless",
+              description = "lossless or linearizable.")
+          ConsistencyLevel level,
+      @Option(
+              names = "--schedule",
+              defaultValue = "random",
+              description = "random, split-brain or stale-replica.")
+          ScheduleName name,
+      @Option(
+              names = "--minutes",
+              defaultValue = "30",
+              description = "Length of the random schedule.")
+          double minutes,
+      @Option(names = "--seed", defaultValue = "1", description = "Seed of the random schedule.")
+          long seed,
+      @Option(names = "--redis", description = "Test redis-server and redis-sentinel.")
+          boolean redis,
+      @Option(names = "--down-after", defaultValue = "1000", description = "In milliseconds.")
+          int downAfter,
+      @Option(
+              names = "--failover-timeout",
+              defaultValue = "10000",
+              description = "In milliseconds.")
+          int failoverTimeout)
+      throws IOException, InterruptedException {
+    requireUsage(
+        minutes > 0 && downAfter > 0 && failoverTimeout > 0,
+        "--minutes, --down-after and --failover-timeout must be positive");
+    GroupSpec spec =
+        new GroupSpec(
+            redis ? new StockRedis() : release(launcher),
+            level,
+            Duration.ofMillis(downAfter),
+            Duration.ofMillis(failoverTimeout));
+    FaultSchedule schedule =
+        switch (name) {
+          case RANDOM ->
+              FaultInjector.randomSchedule(seed, Duration.ofMillis((long) (minutes * 60_000)));
+          case SPLIT_BRAIN -> ScriptedSchedules::splitBrain;
+          case STALE_REPLICA -> ScriptedSchedules::staleReplica;
+        };
+    String title =
+        "%s, %s, %s"
+            .formatted(
+                redis ? "redis-sentinel" : launcher,
+                level.configValue(),
+                name == ScheduleName.RANDOM ? "seed " + seed : optionValue(name));
+    return check(title, spec, schedule, spec.downAfter().plus(RECOVERY_ALLOWANCE)) ? 0 : 1;
+  }
+
+  @Command(description = "Upgrade a lossless group one process at a time, under writes.")
+  int upgrade(
+      @Option(names = "--old", required = true, description = "The bin/sentinel to upgrade from.")
+          Path old,
+      @Option(
+              names = "--order",
+              split = ",",
+              defaultValue = "supervisors-first,servers-first,interleaved",
+              description = "The orders to run.")
+          List<UpgradeOrder> orders,
+      @Option(
+              names = "--kill-after",
+              split = ",",
+              defaultValue = "0,3",
+              description =
+                  "One run per number: kill the master after that many upgrades; 0 for no kill.")
+          List<Integer> kills)
+      throws IOException, InterruptedException {
+    requireUsage(
+        kills.stream().allMatch(step -> step >= 0 && step < RollingUpgrade.STEPS),
+        "--kill-after must be from 0 to " + (RollingUpgrade.STEPS - 1));
+    GroupSpec spec = new GroupSpec(release(old), ConsistencyLevel.LOSSLESS);
+    Implementation target = release(launcher);
+    int failed = 0;
+    for (UpgradeOrder order : orders) {
+      for (int killAfter : kills) {
+        String title =
+            optionValue(order) + (killAfter == 0 ? "" : ", master killed after step " + killAfter);
+        if (!check(
+            title, spec, new RollingUpgrade(target, order, killAfter), CheckerRun.STUCK_TIMEOUT)) {
+          failed++;
+        }
+      }
+    }
+    int runs = orders.size() * kills.size();
+    System.out.printf(
+        "%s: %d of %d rolling upgrades passed%n", verdict(failed == 0), runs - failed, runs);
+    return failed == 0 ? 0 : 1;
+  }
+
+  /** Executes one run, prints its progress and its summary line, and returns whether it passed. */
+  private boolean check(
+      String title, GroupSpec spec, FaultSchedule schedule, Duration recoveryLimit)
+      throws IOException, InterruptedException {
+    Scratch scratch = Scratch.create();
+    System.out.println(title + ": logs in " + scratch.folder());
+    RunResult result;
+    try {
+      result = CheckerRun.execute(spec, schedule, scratch.folder(), System.out::println);
+    } catch (IllegalStateException e) {
+      System.out.println(verdict(false) + ": " + title + ": " + e.getMessage());
+      return false;
+    }
+    List<String> violations = result.violations(spec.level(), recoveryLimit);
+    violations.forEach(System.out::println);
+    if (violations.isEmpty() && !keep) {
+      scratch.close();
+    } else {
+      System.out.println("logs and history.txt are kept in " + scratch.folder());
+    }
+    System.out.println(
+        verdict(violations.isEmpty())
+            + ": "
+            + title
+            + ": "
+            + result.report().summary(recoveryLimit));
+    return violations.isEmpty();
+  }
+
+  private Implementation release(Path path) {
+    requireUsage(
+        Files.isRegularFile(path) && Files.isExecutable(path), path + " is not an executable file");
+    return new SentinelHa(path);
+  }
+
+  private void requireUsage(boolean condition, String message) {
+    if (!condition) {
+      throw new ParameterException(command.commandLine(), message);
+    }
+  }
+
+  private static String verdict(boolean passed) {
+    return passed ? "PASSED" : "FAILED";
+  }
+
+  private static String constantName(String optionValue) {
+    return optionValue.toUpperCase(Locale.ROOT).replace('-', '_');
+  }
+
+  private static String optionValue(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

@@ -1,0 +1,99 @@
+package io.sentinelha.it.checker;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Nine paced clients. A writer and a reader are pinned to each server, so that a replaced master
+ * keeps its clients. One client per supervisor appends and reads on the master that this supervisor
+ * names, and asks again after every failure.
+ */
+final class ClientWorkload implements AutoCloseable {
+
+  private static final Duration MEAN_INTERVAL = Duration.ofMillis(60);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(120);
+
+  /** One operation; returns whether it succeeded. */
+  private interface ClientStep {
+    boolean run(ListClient client) throws IOException;
+  }
+
+  private final OperationLog log;
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<Future<?>> clients = new ArrayList<>();
+  private volatile boolean stopped;
+
+  ClientWorkload(OperationLog log) {
+    this.log = log;
+  }
+
+  void start(NamespaceGroup group) {
+    for (GroupProcess server : group.servers()) {
+      startClient(() -> Optional.of(server), true, ListClient::append);
+      startClient(() -> Optional.of(server), true, ListClient::read);
+    }
+    for (GroupProcess supervisor : group.supervisors()) {
+      startClient(
+          () -> group.masterAccordingTo(supervisor),
+          false,
+          client -> ThreadLocalRandom.current().nextBoolean() ? client.append() : client.read());
+    }
+  }
+
+  private void startClient(
+      Supplier<Optional<GroupProcess>> target, boolean pinned, ClientStep step) {
+    clients.add(
+        threads.submit(
+            () -> {
+              while (!stopped) {
+                target.get().ifPresent(server -> runConnection(server, pinned, step));
+                pace(RETRY_INTERVAL);
+              }
+            }));
+  }
+
+  private void runConnection(GroupProcess server, boolean pinned, ClientStep step) {
+    try (ListClient client = new ListClient(server, log)) {
+      while (!stopped) {
+        boolean succeeded = step.run(client);
+        if (!succeeded && !pinned) {
+          return;
+        }
+        pace(succeeded ? MEAN_INTERVAL : RETRY_INTERVAL);
+      }
+    } catch (IOException e) {
+      // Expected under faults. An append in flight is logged as indeterminate; the caller
+      // reconnects.
+    }
+  }
+
+  private static void pace(Duration mean) {
+    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(2 * mean.toNanos()));
+  }
+
+  /** Returns when every operation is logged, and fails if a client has thrown an exception. */
+  @Override
+  public void close() {
+    stopped = true;
+    threads.shutdown();
+    try {
+      for (Future<?> client : clients) {
+        client.get();
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a client failed", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

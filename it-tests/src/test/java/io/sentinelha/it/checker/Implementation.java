@@ -1,0 +1,79 @@
+package io.sentinelha.it.checker;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** The programs under test: how to start and configure a data server and a supervisor. */
+sealed interface Implementation {
+
+  List<String> serverCommand(Path conf);
+
+  List<String> supervisorCommand(Path conf);
+
+  List<String> serverDirectives(ConsistencyLevel level);
+
+  List<String> supervisorDirectives(ConsistencyLevel level);
+
+  /** The SENTINEL subcommand for a planned switchover. */
+  String switchoverSubcommand();
+
+  /** Any release of Sentinel HA, with its bundled server. */
+  record SentinelHa(Path launcher) implements Implementation {
+
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return List.of(launcher.toAbsolutePath().toString(), "server", conf.toString());
+    }
+
+    @Override
+    public List<String> supervisorCommand(Path conf) {
+      return List.of(launcher.toAbsolutePath().toString(), conf.toString());
+    }
+
+    @Override
+    public List<String> serverDirectives(ConsistencyLevel level) {
+      return level == ConsistencyLevel.LINEARIZABLE
+          ? List.of("sync-replicas 1", "sync-reads yes")
+          : List.of("sync-replicas 1");
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return List.of("sentinel write-safety " + NamespaceGroup.NAME + " " + level.configValue());
+    }
+
+    @Override
+    public String switchoverSubcommand() {
+      return "SWITCHOVER"; // FAILOVER would give up the guarantee that is being checked.
+    }
+  }
+
+  /** redis-server and redis-sentinel, which have no setting for either level. */
+  record StockRedis() implements Implementation {
+
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return List.of("redis-server", conf.toString());
+    }
+
+    @Override
+    public List<String> supervisorCommand(Path conf) {
+      return List.of("redis-server", conf.toString(), "--sentinel");
+    }
+
+    @Override
+    public List<String> serverDirectives(ConsistencyLevel level) {
+      return List.of();
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return List.of();
+    }
+
+    @Override
+    public String switchoverSubcommand() {
+      return "FAILOVER";
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.sentinelha.it.checker;
+
+import io.sentinelha.it.checker.OperationHistory.Append;
+import io.sentinelha.it.checker.OperationHistory.AppendOutcome;
+import io.sentinelha.it.checker.OperationHistory.ListRead;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** One connection to a data server. It never retries, so each value is sent at most once. */
+final class ListClient implements AutoCloseable {
+
+  private static final int REPLY_MILLIS = 1_000;
+
+  /** Errors that a server sends instead of executing a write. */
+  private static final Set<String> REFUSALS = Set.of("NOREPLICAS", "LOADING", "MASTERDOWN");
+
+  private final String server;
+  private final RespClient connection;
+  private final OperationLog log;
+
+  ListClient(GroupProcess server, OperationLog log) throws IOException {
+    this.server = server.name();
+    this.connection = server.connect();
+    this.log = log;
+  }
+
+  /** Appends a new value to the current key, logs that, and returns whether it was acknowledged. */
+  boolean append() throws IOException {
+    String key = log.currentKey();
+    long value = log.nextValue();
+    AppendOutcome outcome = AppendOutcome.INDETERMINATE;
+    long length = 0;
+    long start = log.now();
+    try {
+      connection.send("RPUSH", key, Long.toString(value));
+      RespValue reply = connection.receive(REPLY_MILLIS);
+      if (reply instanceof RespValue.Int number) {
+        outcome = AppendOutcome.ACKNOWLEDGED;
+        length = number.value();
+      } else if (reply instanceof RespValue.ErrorReply error) {
+        outcome = outcomeOf(error.code());
+      }
+    } finally {
+      log.add(new Append(server, key, value, start, log.now(), outcome, length));
+    }
+    return outcome == AppendOutcome.ACKNOWLEDGED;
+  }
+
+  private static AppendOutcome outcomeOf(String errorCode) {
+    if (errorCode.equals("READONLY")) {
+      return AppendOutcome.READONLY;
+    }
+    return REFUSALS.contains(errorCode) ? AppendOutcome.REFUSED : AppendOutcome.INDETERMINATE;
+  }
+
+  /** Reads the current key. If a master answers with a list, logs that and returns true. */
+  boolean read() throws IOException {
+    String key = log.currentKey();
+    long start = log.now();
+    Optional<List<Long>> values = readOnMaster(key);
+    values.ifPresent(list -> log.add(new ListRead(server, key, start, log.now(), list)));
+    return values.isPresent();
+  }
+
+  /**
+   * Returns a list, or empty after an error reply or on a replica. Replicas may serve stale data at
+   * every level, so a read counts only if ROLE says "master" both before and after it.
+   */
+  Optional<List<Long>> readOnMaster(String key) throws IOException {
+    if (!isMaster()) {
+      return Optional.empty();
+    }
+    connection.send("LRANGE", key, "0", "-1");
+    if (connection.receive(REPLY_MILLIS) instanceof RespValue.Array list && isMaster()) {
+      return Optional.of(list.items().stream().map(RespClient::text).map(Long::valueOf).toList());
+    }
+    return Optional.empty();
+  }
+
+  private boolean isMaster() throws IOException {
+    connection.send("ROLE");
+    List<RespValue> role = RespClient.elements(connection.receive(REPLY_MILLIS));
+    return !role.isEmpty() && RespClient.text(role.get(0)).equals("master");
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

@@ -1,0 +1,233 @@
+package io.sentinelha.it.checker;
+
+import io.sentinelha.bench.supervisor.Network;
+import io.sentinelha.group.LocalGroup;
+import io.sentinelha.resp.RespValue;
+import io.sentinelha.resp.client.RespClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** Three data servers and three supervisors, each in its own network namespace. */
+final class NamespaceGroup implements AutoCloseable {
+
+  static final String NAME = LocalGroup.NAME;
+  static final int SIZE = LocalGroup.NODES;
+
+  /** What to start and how to configure it. */
+  record GroupSpec(
+      Implementation implementation,
+      ConsistencyLevel level,
+      Duration downAfter,
+      Duration failoverTimeout) {
+
+    GroupSpec(Implementation implementation, ConsistencyLevel level) {
+      this(implementation, level, Duration.ofSeconds(1), Duration.ofSeconds(10));
+    }
+  }
+
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+  private final Network network = new Network();
+  private final PacketFilter filter = new PacketFilter();
+  private final List<GroupProcess> servers = new CopyOnWriteArrayList<>();
+  private final List<GroupProcess> supervisors = new CopyOnWriteArrayList<>();
+
+  /** Namespaces outlive the JVM, so they must also be removed when the operator interrupts it. */
+  private final Thread shutdownHook = new Thread(this::destroy);
+
+  /** Starts all processes and waits until the group is healthy. */
+  void start(GroupSpec spec, Path directory) throws IOException, InterruptedException {
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    network.open();
+    for (int i = 0; i < SIZE; i++) {
+      servers.add(new GroupProcess(network, true, i, directory, spec.implementation()));
+      supervisors.add(new GroupProcess(network, false, i, directory, spec.implementation()));
+    }
+    GroupProcess master = servers.get(0);
+    String masterAddress = master.address() + " " + master.port();
+    for (GroupProcess server : servers) {
+      List<String> lines =
+          new ArrayList<>(List.of("save \"\"", "appendonly yes", "repl-diskless-sync-delay 0"));
+      lines.addAll(spec.implementation().serverDirectives(spec.level()));
+      if (!server.equals(master)) {
+        lines.add("replicaof " + masterAddress);
+      }
+      server.configure(lines);
+    }
+    startAll(servers);
+    // Supervisors that start later find both replicas in the master's first INFO reply.
+    if (!Polling.until(START_TIMEOUT, () -> allReplicateFrom(master))) {
+      throw new IllegalStateException("the replicas did not connect; see " + directory);
+    }
+    List<String> lines = new ArrayList<>();
+    lines.add("sentinel monitor " + NAME + " " + masterAddress + " 2");
+    lines.add("sentinel down-after-milliseconds " + NAME + " " + spec.downAfter().toMillis());
+    lines.add("sentinel failover-timeout " + NAME + " " + spec.failoverTimeout().toMillis());
+    lines.addAll(spec.implementation().supervisorDirectives(spec.level()));
+    for (GroupProcess supervisor : supervisors) {
+      supervisor.configure(lines);
+    }
+    startAll(supervisors);
+    if (!awaitHealthy(START_TIMEOUT)) {
+      throw new IllegalStateException("the group did not form; see " + directory);
+    }
+  }
+
+  private static void startAll(List<GroupProcess> processes)
+      throws IOException, InterruptedException {
+    for (GroupProcess process : processes) {
+      process.start();
+    }
+    for (GroupProcess process : processes) {
+      process.awaitReady();
+    }
+  }
+
+  List<GroupProcess> servers() {
+    return List.copyOf(servers);
+  }
+
+  List<GroupProcess> supervisors() {
+    return List.copyOf(supervisors);
+  }
+
+  List<GroupProcess> processes() {
+    return Stream.concat(servers.stream(), supervisors.stream()).toList();
+  }
+
+  /** The supervisor with the same index, for faults that hit a whole machine. */
+  GroupProcess supervisorBeside(GroupProcess server) {
+    return supervisors.get(servers.indexOf(server));
+  }
+
+  List<GroupProcess> serversExcept(GroupProcess server) {
+    return without(servers, List.of(server));
+  }
+
+  static List<GroupProcess> without(List<GroupProcess> all, Collection<GroupProcess> excluded) {
+    return all.stream().filter(process -> !excluded.contains(process)).toList();
+  }
+
+  Optional<GroupProcess> serverAt(String address) {
+    return servers.stream().filter(server -> server.address().equals(address)).findFirst();
+  }
+
+  PacketFilter filter() {
+    return filter;
+  }
+
+  /** Partitions some processes from all others. */
+  void isolate(List<GroupProcess> side) throws IOException, InterruptedException {
+    filter.partition(side, without(processes(), side));
+  }
+
+  /** Removes all partitions and resumes all paused processes. */
+  void reconnect() throws IOException, InterruptedException {
+    filter.clear();
+    for (GroupProcess process : processes()) {
+      process.resume();
+    }
+  }
+
+  /** Undoes all faults, and returns when every process answers PING. */
+  void heal() throws IOException, InterruptedException {
+    reconnect();
+    startAll(processes());
+  }
+
+  /** The master according to one supervisor; empty if it names none or does not answer. */
+  Optional<GroupProcess> masterAccordingTo(GroupProcess supervisor) {
+    try (RespClient client = supervisor.connect()) {
+      return masterAccordingTo(client);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<GroupProcess> masterAccordingTo(RespClient supervisor) throws IOException {
+    List<RespValue> reply =
+        RespClient.elements(supervisor.call("SENTINEL", "GET-MASTER-ADDR-BY-NAME", NAME));
+    return reply.isEmpty() ? Optional.empty() : serverAt(RespClient.text(reply.get(0)));
+  }
+
+  /** The master according to a majority of the supervisors. */
+  Optional<GroupProcess> master() {
+    List<GroupProcess> named =
+        supervisors.stream().flatMap(s -> masterAccordingTo(s).stream()).toList();
+    return named.stream()
+        .filter(server -> 2 * Collections.frequency(named, server) > SIZE)
+        .findFirst();
+  }
+
+  /** Waits until all supervisors agree on a master that is up, with both replicas connected. */
+  boolean awaitHealthy(Duration timeout) throws InterruptedException {
+    return Polling.until(timeout, this::isHealthy);
+  }
+
+  private boolean isHealthy() throws IOException {
+    Optional<GroupProcess> master = masterAccordingTo(supervisors.get(0));
+    if (master.isEmpty() || !allReplicateFrom(master.get())) {
+      return false;
+    }
+    String others = Integer.toString(SIZE - 1);
+    Map<String, String> expected =
+        Map.of(
+            "ip",
+            master.get().address(),
+            "flags",
+            "master",
+            "num-slaves",
+            others,
+            "num-other-sentinels",
+            others);
+    for (GroupProcess supervisor : supervisors) {
+      try (RespClient client = supervisor.connect()) {
+        Map<String, String> view = RespClient.toMap(client.call("SENTINEL", "MASTER", NAME));
+        if (!view.entrySet().containsAll(expected.entrySet())) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  private boolean allReplicateFrom(GroupProcess master) throws IOException {
+    for (GroupProcess replica : serversExcept(master)) {
+      try (RespClient client = replica.connect()) {
+        // slave HOST PORT STATE OFFSET
+        List<String> role =
+            RespClient.elements(client.call("ROLE")).stream().map(RespClient::text).toList();
+        if (!role.contains(master.address()) || !role.contains("connected")) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    destroy();
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
+  }
+
+  private synchronized void destroy() {
+    processes().forEach(GroupProcess::close);
+    try {
+      network.remove();
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot remove the network namespaces", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
