@@ -54,12 +54,14 @@ public record ServerState(
 
   /**
    * Becomes the master; there is no other way. Empty if the server has made a later promise, has
-   * led this term before, or has lost data since the leader chose it.
+   * led this term before, or has lost data since the leader chose it. Only a member may lead,
+   * because a server that lost its disk cannot know whether its predecessor led this term.
    *
    * @param hasChosenData whether it still has the data for which the leader chose it
    */
   public Optional<ServerState> lead(View next, boolean hasChosenData, Position data) {
-    return next.term().equals(promised) && isWaitingIn(promised.epoch()) && hasChosenData
+    boolean isWaiting = next.term().equals(promised) && isWaitingIn(promised.epoch());
+    return isWaiting && next.hasMember(id) && hasChosenData
         ? Optional.of(enter(next, data, true))
         : Optional.empty();
   }

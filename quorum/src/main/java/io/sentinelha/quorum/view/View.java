@@ -24,6 +24,11 @@ public record View(long era, Term term, long version, List<ReplicaSet> sets) {
     return sets.get(sets.size() - 1);
   }
 
+  /** Whether the server with this id is in one of the sets. */
+  public boolean hasMember(String id) {
+    return sets.stream().anyMatch(set -> set.count(id::equals) > 0);
+  }
+
   public boolean isAfter(View other) {
     return term.equals(other.term) ? version > other.version : term.isAfter(other.term);
   }

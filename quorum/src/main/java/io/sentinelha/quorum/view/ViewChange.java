@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -15,14 +16,19 @@ public final class ViewChange {
   private final Term term;
   private final List<Report> promises;
   private final List<Member> promisers;
+  private final Set<Member> known;
   private final View latest;
 
   /**
    * @param reports by the server's address; those that promise another term are ignored
    * @param initial the replica set of a group in which no server has stored a view yet
+   * @param known the members of the views that the leader had read before it asked for the first
+   *     promise of this term. If another server promises at the address of one of these, the member
+   *     is gone. For any other member, that promise may be a delayed one of its predecessor
    */
-  public ViewChange(Term term, Map<String, Report> reports, ReplicaSet initial) {
+  public ViewChange(Term term, Map<String, Report> reports, ReplicaSet initial, Set<Member> known) {
     this.term = term;
+    this.known = Set.copyOf(known);
     this.promises = reports.values().stream().filter(r -> r.promised().equals(term)).toList();
     this.promisers =
         reports.entrySet().stream()
@@ -44,17 +50,33 @@ public final class ViewChange {
 
   /**
    * A replica set in which too few servers have promised; empty when a master may be chosen. Either
-   * n−k witnesses suffice, or all n servers, of which at most k have lost data.
+   * n−k witnesses among k+1 members suffice, or all n servers, of which at most k have lost data.
+   * The witnesses have every confirmed write. Of k+1 members, one remembers its promise even if k
+   * lose their disks, so that the old master cannot replace them and continue.
    */
   public Optional<ReplicaSet> setWithoutQuorum() {
     return latest.sets().stream()
-        .filter(set -> witnessesIn(set) < set.promiseQuorum())
-        .filter(set -> !set.isAccountedFor(id -> promiseOf(id).findAny().isPresent(), promisers))
+        .filter(
+            set -> witnessesIn(set) < set.promiseQuorum() || promisesIn(set) < set.writeQuorum())
+        .filter(set -> !set.members().stream().allMatch(m -> hasPromised(m.id()) || isGone(m)))
         .findFirst();
   }
 
   public int witnessesIn(ReplicaSet set) {
     return set.count(id -> promiseOf(id).anyMatch(Report::witness));
+  }
+
+  /** How many members of the set have promised, witnesses or not. */
+  public int promisesIn(ReplicaSet set) {
+    return set.count(this::hasPromised);
+  }
+
+  private boolean isGone(Member member) {
+    return known.contains(member) && promisers.stream().anyMatch(other -> other.replaces(member));
+  }
+
+  private boolean hasPromised(String id) {
+    return promiseOf(id).findAny().isPresent();
   }
 
   private Stream<Report> promiseOf(String id) {
@@ -67,11 +89,16 @@ public final class ViewChange {
         .max(Comparator.comparing(this::rankOf).thenComparingLong(p -> p.position().offset()));
   }
 
+  /** Whether a server may become master at all: it has promised, and is a member. */
+  public boolean isEligible(Report server) {
+    return promises.contains(server) && latest.hasMember(server.id());
+  }
+
   /** Whether a server may become master without copying from the {@link #source} first. */
   public boolean isUpToDate(Report server) {
     Report source = source().orElse(server);
     boolean sameRank = !rankOf(source).equals(Rank.NONE) && rankOf(server).equals(rankOf(source));
-    return promises.contains(server) && (sameRank || server.position().covers(source.position()));
+    return isEligible(server) && (sameRank || server.position().covers(source.position()));
   }
 
   private Rank rankOf(Report promise) {

@@ -1,0 +1,5 @@
+/** The rules of the failover protocol, one test each, and scripted scenarios. */
+@NullMarked
+package io.sentinelha.quorum.view;
+
+import org.jspecify.annotations.NullMarked;
