@@ -2,7 +2,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help build fmt check test it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
-	sync-faults dist chaos docs clean
+	sync-faults check-protocol dist chaos docs clean
 .PHONY: history-check upgrade-check
 
 MVN ?= mvn -B
@@ -47,6 +47,10 @@ explore: ## fresh worlds, then fresh commands against redis-server; SECONDS_EACH
 
 mutations: ## the table of deliberate faults in the rules, and how many seeds find each
 	bin/sim --mutations
+
+check-protocol: ## the exhaustive check of the failover protocol with larger bounds than in the tests
+	$(MVN) -q test-compile -pl quorum
+	java -XX:+UseSerialGC -Xmx3g -cp quorum/target/classes:quorum/target/test-classes io.sentinelha.quorum.view.check.LargeBounds
 
 chaos: ## random faults in containers for MINUTES (default 30) from SEED (default 1)
 	bin/ensure-docker

@@ -1,0 +1,113 @@
+package io.sentinelha.quorum.view.check;
+
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewChange;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The supervisor that leads one term. It keeps the last report of each server, and may act on any
+ * subset of them at any later time, which covers lost and delayed reports and commands.
+ */
+final class Leader {
+
+  /** The LEAD command. It goes to an address, so another server may receive it. */
+  record Lead(int server, View view, Position position) {}
+
+  /** The position that a fetch from this address must cover. */
+  record Source(int server, Position position) {}
+
+  /** Every command that the reports justify. */
+  record Commands(Set<Lead> leads, Set<Source> sources) {}
+
+  /**
+   * What a leader decides from.
+   *
+   * @param reports by address
+   * @param known every server that existed before the first promise, which is the most that a
+   *     leader can know
+   */
+  record Inputs(Map<String, Report> reports, Set<Member> known) {
+    static final Inputs NONE = new Inputs(Map.of(), Set.of());
+  }
+
+  final Term term;
+  final Inputs inputs;
+
+  /** The one LEAD of this term, once a server has accepted it. It may be delivered again. */
+  final @Nullable Lead sent;
+
+  /** The log with which the master of this term started. */
+  final String startLog;
+
+  private @Nullable Commands commands;
+
+  Leader(Term term, Inputs inputs, @Nullable Lead sent, String startLog) {
+    this.term = term;
+    this.inputs = inputs;
+    this.sent = sent;
+    this.startLog = startLog;
+  }
+
+  Leader with(int server, Report report, Set<Member> existing) {
+    Set<Member> known = inputs.reports().isEmpty() ? existing : inputs.known();
+    Map<String, Report> all = new HashMap<>(inputs.reports());
+    all.put(Server.address(server), report);
+    return new Leader(term, new Inputs(Map.copyOf(all), known), sent, startLog);
+  }
+
+  Commands commands(ReplicaSet initial, Map<List<Object>, Commands> cache) {
+    if (commands == null) {
+      commands = cache.computeIfAbsent(List.of(term, inputs), unused -> decide(initial));
+    }
+    return commands;
+  }
+
+  private Commands decide(ReplicaSet initial) {
+    Commands all = new Commands(new LinkedHashSet<>(), new LinkedHashSet<>());
+    Map<String, Report> reports = inputs.reports();
+    List<String> addresses = reports.keySet().stream().sorted().toList();
+    for (int subset = 1; subset < 1 << addresses.size(); subset++) {
+      // The order of the reports breaks ties, so each report comes first once.
+      for (int first = 0; first < addresses.size(); first++) {
+        Map<String, Report> chosen = new LinkedHashMap<>();
+        for (int i = 0; i < addresses.size(); i++) {
+          int at = (first + i) % addresses.size();
+          if ((subset >> at & 1) != 0) {
+            chosen.put(addresses.get(at), reports.get(addresses.get(at)));
+          }
+        }
+        if ((subset >> first & 1) != 0) {
+          addCommands(new ViewChange(term, chosen, initial, inputs.known()), chosen, all);
+        }
+      }
+    }
+    return all;
+  }
+
+  private static void addCommands(ViewChange change, Map<String, Report> chosen, Commands all) {
+    if (change.setWithoutQuorum().isPresent()) {
+      return;
+    }
+    change
+        .source()
+        .ifPresent(
+            best -> all.sources().add(new Source(Server.indexOf(best.id()), best.position())));
+    for (Report report : chosen.values()) {
+      if (change.isUpToDate(report)) {
+        all.leads()
+            .add(new Lead(Server.indexOf(report.id()), change.nextView(), report.position()));
+      }
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.sentinelha.quorum.view.check;
+
+import static io.sentinelha.quorum.view.check.Action.CHANGE_ROLE;
+import static io.sentinelha.quorum.view.check.Action.CRASH;
+import static io.sentinelha.quorum.view.check.Action.FETCH;
+import static io.sentinelha.quorum.view.check.Action.INTERRUPTED_SYNC;
+import static io.sentinelha.quorum.view.check.Action.LOSE_DISK;
+import static io.sentinelha.quorum.view.check.Action.PROPOSE;
+import static io.sentinelha.quorum.view.check.Action.REBOOT;
+import static io.sentinelha.quorum.view.check.Action.WRITE;
+import static io.sentinelha.quorum.view.check.Bounds.group;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The bounds that every build checks. {@link LargeBounds} has those that take minutes. */
+final class ProtocolCheckTest {
+
+  static Stream<Arguments> bounds() {
+    Bounds competing = group(3, 1).leaders(2, 3).allow(WRITE);
+    Bounds single = group(3, 1).leaders(2).allow(WRITE);
+    return Stream.of(
+        arguments(competing.allow(WRITE, CRASH), 60_000),
+        arguments(competing.allow(LOSE_DISK), 43_000),
+        arguments(competing.allow(REBOOT), 28_000),
+        arguments(competing.allow(PROPOSE), 80_000),
+        arguments(competing.allow(INTERRUPTED_SYNC), 19_000),
+        arguments(competing.allow(CHANGE_ROLE), 16_000),
+        arguments(competing.leaders(2, 2).allow(LOSE_DISK), 9_000),
+        arguments(competing.fromEmptyServers().leaders(1, 2).allow(LOSE_DISK), 7_500),
+        arguments(single.allow(FETCH, REBOOT), 18_000),
+        arguments(single.allow(FETCH, LOSE_DISK), 16_000),
+        arguments(single.allow(PROPOSE, LOSE_DISK, LOSE_DISK), 140_000),
+        arguments(single.withSpare().allow(PROPOSE), 42_000),
+        arguments(group(4, 1).leaders(2).allow(WRITE, LOSE_DISK), 3_700),
+        arguments(group(2, 1).leaders(2, 3).allow(WRITE, PROPOSE, LOSE_DISK), 30_000),
+        arguments(group(3, 2).leaders(2).allow(WRITE, REBOOT, LOSE_DISK), 10_000));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bounds")
+  void noReachableStateViolatesAGuarantee(Bounds bounds, int minimumStates) {
+    ModelChecker.Result result = ModelChecker.check(bounds);
+
+    assertThat(result.violation()).isEmpty();
+    assertThat(result.states()).isGreaterThan(minimumStates);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theCheckCatchesTheMutation(Mutation mutation, @TempDir Path directory) throws Exception {
+    assertThat(ProtocolMutant.check(mutation, directory)).containsPattern("^(G1|two masters)");
+  }
+}

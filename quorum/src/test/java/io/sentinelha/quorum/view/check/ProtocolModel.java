@@ -1,0 +1,468 @@
+package io.sentinelha.quorum.view.check;
+
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.ServerState;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewChange;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The environment of the protocol: which steps are possible in a state, and the invariants.
+ *
+ * <p>Three reductions keep the model small. A master receives an acknowledgement, and confirms, as
+ * soon as the replica has the write: a later arrival could only confirm less, and the invariant
+ * does not depend on when a write was confirmed. Replication links have no state: a promise closes
+ * them, so whatever a delayed stream delivers could have been delivered at once. A leader decides
+ * when its command arrives, from reports of any age.
+ */
+final class ProtocolModel {
+
+  private final Bounds bounds;
+  private final ReplicaSet initialSet;
+  private final Map<List<Object>, Leader.Commands> commandCache = new HashMap<>();
+
+  ProtocolModel(Bounds bounds) {
+    this.bounds = bounds;
+    List<Member> members = new ArrayList<>();
+    for (int i = 0; i < bounds.members(); i++) {
+      members.add(new Member(Server.address(i) + "0", Server.address(i)));
+    }
+    this.initialSet = new ReplicaSet(bounds.syncReplicas(), members);
+  }
+
+  GroupState initial() {
+    Leader[] leaders =
+        bounds.terms().stream()
+            .map(t -> new Leader(t, Leader.Inputs.NONE, null, ""))
+            .toArray(Leader[]::new);
+    GroupState state = new GroupState(new Server[bounds.servers()], leaders);
+    for (int i = 0; i < bounds.servers(); i++) {
+      state.servers[i] = emptyServer(state, Server.address(i) + "0");
+    }
+    if (bounds.established()) {
+      Server master = state.servers[0];
+      View view = new View(1, new Term(1, 0), 0, List.of(initialSet));
+      master.state = master.state.promise(view.term()).orElseThrow();
+      master.state = master.state.lead(view, true, master.data.position()).orElseThrow();
+      for (int i = 1; i < bounds.servers(); i++) {
+        follow(state, state.servers[i], master);
+      }
+    }
+    return state;
+  }
+
+  private static Server emptyServer(GroupState state, String id) {
+    Server server = new Server(ServerState.initial(id), new Server.Data(state.newHistory(), ""));
+    Set<Member> existing = new HashSet<>(state.existing);
+    existing.add(server.member());
+    state.existing = Set.copyOf(existing);
+    return server;
+  }
+
+  void successors(GroupState from, Consumer<GroupState> out) {
+    Consumer<GroupState> checked = next -> out.accept(finish(next));
+    for (int i = 0; i < from.servers.length; i++) {
+      for (int leader = 0; leader < from.leaders.length; leader++) {
+        promise(from, i, leader, checked);
+        lead(from, i, leader, checked);
+        startFetch(from, i, from.leaders[leader], checked);
+      }
+      finishFetch(from, i, checked);
+      write(from, i, checked);
+      faults(from, i, checked);
+      if (from.servers[i].state.leading()) {
+        changeReplicaSet(from, i, checked);
+        for (int replica = 0; replica < from.servers.length; replica++) {
+          if (replica != i && from.servers[replica].state.mayFollow(from.servers[i].view())) {
+            replicate(from, replica, i, checked);
+          }
+        }
+      }
+    }
+  }
+
+  private boolean allows(GroupState state, Action action) {
+    return action.countIn(state.used) < action.countIn(bounds.limits());
+  }
+
+  private void promise(GroupState from, int i, int l, Consumer<GroupState> out) {
+    Leader leader = from.leaders[l];
+    Server server = from.servers[i];
+    Optional<ServerState> promised = server.state.promise(leader.term);
+    if (promised.isEmpty()) {
+      return;
+    }
+    Report report = promised.get().report(server.data.position());
+    boolean isNews =
+        needsReports(from, leader)
+            && !report.equals(leader.inputs.reports().get(Server.address(i)));
+    if (isNews || !promised.get().equals(server.state)) {
+      GroupState next = from.step(Action.PROMISE, i, i);
+      next.servers[i].state = promised.get();
+      next.leaders[l] = isNews ? leader.with(i, report, from.existing) : leader;
+      out.accept(next);
+    }
+  }
+
+  /** Whether a command of this leader that depends on its reports can still take effect. */
+  private boolean needsReports(GroupState state, Leader leader) {
+    return leader.sent == null || allows(state, Action.FETCH);
+  }
+
+  private void lead(GroupState from, int i, int l, Consumer<GroupState> out) {
+    Leader leader = from.leaders[l];
+    Set<Leader.Lead> commands =
+        leader.sent != null
+            ? Set.of(leader.sent)
+            : leader.commands(initialSet, commandCache).leads();
+    for (Leader.Lead command : commands) {
+      if (command.server() != i) {
+        continue;
+      }
+      GroupState next = from.step(Action.LEAD, i, i);
+      Server server = next.servers[i];
+      if (lead(next, server, command.view(), command.position())) {
+        if (leader.sent != null) {
+          next.violation = "two masters in term " + leader.term;
+        }
+        next.leaders[l] = new Leader(leader.term, leader.inputs, command, server.data.log());
+        out.accept(next);
+      }
+    }
+  }
+
+  private static boolean lead(GroupState state, Server server, View view, Position chosen) {
+    boolean hasChosenData = server.data.position().covers(chosen);
+    if (!server.masterRole) {
+      server.becomeMaster(state.newHistory());
+    }
+    Optional<ServerState> leading = server.state.lead(view, hasChosenData, server.data.position());
+    server.state = leading.orElse(server.state);
+    server.acknowledged = Map.of();
+    server.fetching = null;
+    server.rebooted = false;
+    return leading.isPresent();
+  }
+
+  private void startFetch(GroupState from, int i, Leader leader, Consumer<GroupState> out) {
+    if (!allows(from, Action.FETCH) || !from.servers[i].state.isWaitingIn(leader.term.epoch())) {
+      return;
+    }
+    for (Leader.Source source : leader.commands(initialSet, commandCache).sources()) {
+      Server.Data data = from.servers[source.server()].data;
+      if (source.server() != i && data.position().covers(source.position())) {
+        GroupState next = from.step(Action.FETCH, i, source.server());
+        next.servers[i].becomeReplica();
+        next.servers[i].leaveHistory();
+        next.servers[i].fetching = data;
+        out.accept(next);
+      }
+    }
+  }
+
+  private static void finishFetch(GroupState from, int i, Consumer<GroupState> out) {
+    Server.Data fetched = from.servers[i].fetching;
+    if (fetched != null) {
+      GroupState next = from.step(Action.FINISH_FETCH, i, i);
+      load(next.servers[i], fetched, true);
+      out.accept(next);
+    }
+  }
+
+  private static void load(Server server, Server.Data data, boolean fullSync) {
+    server.becomeReplica();
+    if (fullSync || !server.data.history().equals(data.history())) {
+      server.leaveHistory();
+    }
+    server.data = data;
+    server.fetching = null;
+  }
+
+  private void write(GroupState from, int i, Consumer<GroupState> out) {
+    if (allows(from, Action.WRITE) && from.servers[i].masterRole) {
+      GroupState next = from.step(Action.WRITE, i, i);
+      append(next, next.servers[i], (char) ('a' + Action.WRITE.countIn(from.used)));
+      out.accept(next);
+    }
+  }
+
+  private static void append(GroupState state, Server master, char write) {
+    master.data = new Server.Data(master.data.history(), master.data.log() + write);
+    confirm(state, master);
+  }
+
+  private void replicate(GroupState from, int r, int m, Consumer<GroupState> out) {
+    Server replica = from.servers[r];
+    Server master = from.servers[m];
+    int length = replica.data.log().length();
+    boolean isPrefix = master.data.log().startsWith(replica.data.log());
+
+    GroupState synced = from.step(Action.FOLLOW, r, m);
+    follow(synced, synced.servers[r], synced.servers[m]);
+    out.accept(synced);
+
+    if (length < master.data.log().length()
+        && !replica.awaitsAnnouncement
+        && master.acknowledged.containsKey(replica.state.id())
+        && master.data.position().covers(replica.data.position())) {
+      GroupState next = from.step(Action.REPLICATE, r, m);
+      load(next.servers[r], master.data.prefix(length + 1), false);
+      acknowledge(next, next.servers[r], next.servers[m]);
+      out.accept(next);
+    }
+    if (allows(from, Action.INTERRUPTED_SYNC)) {
+      interruptSync(from, r, m, replica.data, true, out);
+      interruptSync(from, r, m, master.data, true, out);
+      for (int end = length; isPrefix && end <= master.data.log().length(); end++) {
+        interruptSync(from, r, m, master.data.prefix(end), false, out);
+      }
+    }
+  }
+
+  private static void interruptSync(
+      GroupState from, int r, int m, Server.Data data, boolean fullSync, Consumer<GroupState> out) {
+    GroupState next = from.step(Action.INTERRUPTED_SYNC, r, m);
+    load(next.servers[r], data, fullSync);
+    next.servers[r].awaitsAnnouncement = true;
+    out.accept(next);
+  }
+
+  private static void follow(GroupState state, Server replica, Server master) {
+    load(replica, master.data, !master.data.log().startsWith(replica.data.log()));
+    replica.state = replica.state.follow(master.view(), replica.data.position());
+    replica.rebooted = false;
+    replica.awaitsAnnouncement = false;
+    acknowledge(state, replica, master);
+  }
+
+  private static void acknowledge(GroupState state, Server replica, Server master) {
+    Map<String, Integer> offsets = new HashMap<>(master.acknowledged);
+    offsets.merge(replica.state.id(), replica.data.log().length(), Math::max);
+    master.acknowledged = Map.copyOf(offsets);
+    confirm(state, master);
+  }
+
+  private static void confirm(GroupState state, Server master) {
+    String log = master.data.log();
+    if (!master.state.leading() || log.isEmpty()) {
+      return;
+    }
+    View view = master.view();
+    long offset =
+        view.confirmedOffset(
+            id ->
+                id.equals(master.state.id())
+                    ? log.length()
+                    : master.acknowledged.getOrDefault(id, -1));
+    Map<Character, Term> confirmed = new HashMap<>(state.confirmed);
+    for (int i = 0; i < offset; i++) {
+      confirmed.merge(log.charAt(i), view.term(), (old, now) -> old.isAfter(now) ? now : old);
+    }
+    state.confirmed = Map.copyOf(confirmed);
+  }
+
+  private void changeReplicaSet(GroupState from, int m, Consumer<GroupState> out) {
+    Server master = from.servers[m];
+    View view = master.view();
+    View committed = view.sets().size() > 1 ? commit(master) : view;
+    if (!committed.equals(view)) {
+      GroupState next = from.step(Action.COMMIT, m, m);
+      amend(next, next.servers[m], committed);
+      for (int i = 0; i < next.servers.length; i++) {
+        Server server = next.servers[i];
+        if (server.replaced && committed.newestSet().members().contains(server.member())) {
+          next.servers[i] = server.copy();
+          next.servers[i].replaced = false;
+        }
+      }
+      out.accept(next);
+    }
+    if (allows(from, Action.PROPOSE)) {
+      for (ReplicaSet set : proposals(from, view)) {
+        GroupState next = from.step(Action.PROPOSE, m, m);
+        amend(next, next.servers[m], view.propose(set));
+        out.accept(next);
+      }
+    }
+  }
+
+  private static List<ReplicaSet> proposals(GroupState state, View view) {
+    ReplicaSet set = view.newestSet();
+    List<ReplicaSet> proposals = new ArrayList<>();
+    for (Server server : state.servers) {
+      if (!set.members().contains(server.member())
+          && server.state.view().filter(own -> own.term().equals(view.term())).isPresent()) {
+        proposals.add(set.with(server.member()));
+      }
+    }
+    if (set.members().size() > 1) {
+      set.members().forEach(member -> proposals.add(set.without(member)));
+    }
+    for (int k = 1; k < set.members().size(); k++) {
+      if (k != set.syncReplicas()) {
+        proposals.add(new ReplicaSet(k, set.members()));
+      }
+    }
+    return proposals;
+  }
+
+  private static View commit(Server master) {
+    return master
+        .view()
+        .commit(id -> id.equals(master.state.id()) || master.acknowledged.containsKey(id));
+  }
+
+  private static void amend(GroupState state, Server master, View view) {
+    master.state = master.state.amend(view);
+    master.acknowledged = Map.of();
+    confirm(state, master);
+  }
+
+  private void faults(GroupState from, int i, Consumer<GroupState> out) {
+    Server server = from.servers[i];
+    if (allows(from, Action.CHANGE_ROLE)) {
+      GroupState next = from.step(Action.CHANGE_ROLE, i, i);
+      if (server.masterRole) {
+        next.servers[i].becomeReplica();
+      } else {
+        next.servers[i].becomeMaster(next.newHistory());
+      }
+      out.accept(next);
+    }
+    if (allows(from, Action.CRASH)) {
+      out.accept(restart(from.step(Action.CRASH, i, i), i, server.data, true));
+    }
+    int lossesElsewhere = 0;
+    for (int other = 0; other < from.servers.length; other++) {
+      lossesElsewhere += other != i && from.servers[other].hasLostData() ? 1 : 0;
+    }
+    if (lossesElsewhere >= bounds.toleratedLosses()) {
+      return;
+    }
+    if (allows(from, Action.REBOOT)) {
+      for (int kept = 0; kept <= server.data.log().length(); kept++) {
+        out.accept(restart(from.step(Action.REBOOT, i, i), i, server.data.prefix(kept), false));
+      }
+      GroupState next = from.step(Action.REBOOT, i, i);
+      out.accept(restart(next, i, new Server.Data(next.newHistory(), ""), false));
+    }
+    if (allows(from, Action.LOSE_DISK)) {
+      GroupState next = from.step(Action.LOSE_DISK, i, i);
+      next.servers[i] = emptyServer(next, Server.address(i) + Action.LOSE_DISK.countIn(next.used));
+      next.servers[i].replaced = true;
+      out.accept(next);
+    }
+  }
+
+  private static GroupState restart(GroupState state, int i, Server.Data loaded, boolean intact) {
+    Server server = state.servers[i];
+    server.data = loaded;
+    server.state = server.state.restart(loaded.position(), intact);
+    server.fetching = null;
+    server.rebooted |= !intact;
+    if (server.masterRole) {
+      server.becomeMaster(state.newHistory());
+    }
+    return state;
+  }
+
+  /** Drops reports that have no further use, and checks G1. */
+  private GroupState finish(GroupState state) {
+    for (int l = 0; l < state.leaders.length; l++) {
+      Leader leader = state.leaders[l];
+      if (!leader.inputs.reports().isEmpty() && !needsReports(state, leader)) {
+        state.leaders[l] =
+            new Leader(leader.term, Leader.Inputs.NONE, leader.sent, leader.startLog);
+      }
+      if (leader.sent != null) {
+        state.confirmed.forEach(
+            (write, term) -> {
+              if (leader.term.isAfter(term) && leader.startLog.indexOf(write) < 0) {
+                state.violation =
+                    String.format(
+                        "G1: the master of term %s lacks write %s, confirmed in term %s",
+                        leader.term, write, term);
+              }
+            });
+      }
+    }
+    return state;
+  }
+
+  /**
+   * G4: with all servers up, a new leader chooses a master, which makes every server a member and
+   * confirms a write. Returns what went wrong, if anything.
+   */
+  Optional<String> progressFailure(GroupState from) {
+    GroupState state = from.step(Action.PROMISE, 0, 0);
+    Arrays.setAll(state.servers, i -> from.servers[i].copy());
+    Term term = new Term(99, 1);
+    for (Server server : state.servers) {
+      server.state = server.state.promise(term).orElseThrow();
+    }
+    ViewChange change = viewChange(state, term);
+    if (change.setWithoutQuorum().isPresent()) {
+      return Optional.of("G4: no quorum although all servers have promised");
+    }
+    Server.Data best = state.servers[Server.indexOf(change.source().orElseThrow().id())].data;
+    for (Server server : state.servers) {
+      if (!change.isUpToDate(server.state.report(server.data.position()))) {
+        load(server, best, true);
+      }
+    }
+    change = viewChange(state, term);
+    for (Server server : state.servers) {
+      Position position = server.data.position();
+      if (change.isUpToDate(server.state.report(position))
+          && lead(state, server, change.nextView(), position)) {
+        return confirmsWrite(state, server)
+            ? Optional.empty()
+            : Optional.of("G4: the new master cannot confirm a write, or lacks an earlier one");
+      }
+    }
+    return Optional.of("G4: no server can lead");
+  }
+
+  private ViewChange viewChange(GroupState state, Term term) {
+    Map<String, Report> reports = new LinkedHashMap<>();
+    for (Server server : state.servers) {
+      reports.put(server.member().address(), server.state.report(server.data.position()));
+    }
+    return new ViewChange(term, reports, initialSet, state.existing);
+  }
+
+  private static boolean confirmsWrite(GroupState state, Server master) {
+    ReplicaSet all = master.view().newestSet();
+    for (Server server : state.servers) {
+      all = all.with(server.member());
+    }
+    amend(state, master, master.view().propose(all));
+    syncAll(state, master);
+    amend(state, master, commit(master));
+    append(state, master, 'z');
+    syncAll(state, master);
+    return state.confirmed.containsKey('z')
+        && state.confirmed.keySet().stream().allMatch(w -> master.data.log().indexOf(w) >= 0);
+  }
+
+  private static void syncAll(GroupState state, Server master) {
+    for (Server server : state.servers) {
+      if (!server.state.leading() && server.state.mayFollow(master.view())) {
+        follow(state, server, master);
+      }
+    }
+  }
+}
