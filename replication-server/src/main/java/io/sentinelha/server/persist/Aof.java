@@ -44,6 +44,7 @@ final class Aof implements Propagation {
   private @Nullable AppendFile file;
   private Runnable onChange = () -> {};
   private int database = NO_DATABASE;
+  private long writtenOffset = -1;
   private long stampedSecond;
   private long lastSyncNanos;
   private long lastTryNanos;
@@ -67,6 +68,7 @@ final class Aof implements Propagation {
     file = next;
     error = null;
     database = NO_DATABASE;
+    writtenOffset = -1;
     stampedSecond = 0;
     marks.beginAgain();
     onChange.run();
@@ -150,10 +152,10 @@ final class Aof implements Propagation {
     }
   }
 
-  /** Hands what waits to the system, which keeps it if the process is killed. */
-  void writeNow() {
+  /** Hands what waits to the kernel, unless the file already reaches this replication offset. */
+  void writeUpTo(long offset) {
     AppendFile to = file;
-    if (to != null && to.pending() > 0) {
+    if (to != null && to.pending() > 0 && offset > writtenOffset) {
       marks.mark(to);
       tryWrite(to);
     }
@@ -164,7 +166,7 @@ final class Aof implements Propagation {
     AppendFile to = file;
     if (to != null) {
       marks.mark(to);
-      writeNow();
+      writeUpTo(Long.MAX_VALUE);
     }
   }
 
@@ -197,6 +199,7 @@ final class Aof implements Propagation {
       lastTryNanos = now;
       try {
         to.write();
+        writtenOffset = marks.offset();
         if (error != null) {
           log.warn("AOF write error looks solved, writes are accepted again");
         }

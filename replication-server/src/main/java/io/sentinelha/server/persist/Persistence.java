@@ -279,11 +279,14 @@ public final class Persistence implements CommandFamily {
     return settings.appendOnly.value();
   }
 
-  /** Writes what waits; false if an append-only file is kept and lacks some of the data even so. */
-  public boolean catchUp() {
+  /** Writes up to a replication offset; false if appendonly is on and the files still lack data. */
+  public boolean catchUp(long offset) {
     Parts all = parts();
-    all.aof().writeNow();
-    return all.aof().error() == null && !all.rewrites().awaitsFirstBase();
+    all.aof().writeUpTo(offset);
+    return !isAppendOnly()
+        || (all.rewrites().isOn()
+            && all.aof().error() == null
+            && !all.rewrites().awaitsFirstBase());
   }
 
   /**

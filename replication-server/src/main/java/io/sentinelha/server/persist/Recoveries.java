@@ -123,7 +123,6 @@ final class Recoveries {
                   + " To keep its data, start with appendonly no, then CONFIG SET appendonly yes",
               settings.dump());
         }
-        rewrites.open();
       }
     } else {
       something = Files.isRegularFile(settings.dump());
@@ -133,7 +132,10 @@ final class Recoveries {
     if (something) {
       begin(bytes);
     } else {
-      listener.foundNothing();
+      listener.foundNothing(); // First, or a restart could take new, empty files for intact ones.
+      if (settings.appendOnly.value()) {
+        rewrites.open();
+      }
       loaded.complete(null);
     }
     return something;

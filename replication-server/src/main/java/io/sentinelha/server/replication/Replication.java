@@ -126,6 +126,7 @@ public final class Replication implements CommandFamily {
     Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
     Terms terms = new Terms(engine, ownParts, synced, term);
     settings.syncReplicas.onChange(terms::switched);
+    settings.syncReplicas.onChange(keeper::cron); // A higher k applies to the very next write.
     registry
         .beforeStart(() -> continuity.register(persistence))
         .onRole(isReplica -> claims.forget())

@@ -41,7 +41,7 @@ final class ViewCommands {
     ServerState after = before.promise(term).orElseThrow(() -> stale(term, before));
     if (!after.equals(before)) {
       require(participant.save(after));
-      parts.upstream().dropMaster();
+      parts.upstream().drop();
       parts.replicas().disconnectAll();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }
@@ -97,10 +97,13 @@ final class ViewCommands {
       throw CommandError.of(
           "ERR " + member + " is running and would be added again: stop it first");
     }
-    if (!force && rest.members().size() < rest.writeQuorum()) {
+    View next = force ? view.forceOut(member) : view.propose(rest);
+    if (force
+        ? next.sets().stream().anyMatch(set -> set.members().isEmpty())
+        : rest.members().size() < rest.writeQuorum()) {
       throw CommandError.of("ERR too few members would remain for sync-replicas: add one first");
     }
-    require(keeper.amend(force ? view.forceOut(member) : view.propose(rest)));
+    require((!force && rest.equals(view.newestSet())) || keeper.amend(next));
     call.reply().ok();
   }
 

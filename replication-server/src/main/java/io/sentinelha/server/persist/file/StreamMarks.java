@@ -34,6 +34,11 @@ public final class StreamMarks {
       last = null;
     }
 
+    /** The offset of the last mark; -1 if there is none. */
+    public long offset() {
+      return last == null ? -1 : last.offset();
+    }
+
     /** Marks the end of what waits to be written, if it has moved. */
     public void mark(AppendFile file) {
       StreamPosition now = source.get();

@@ -32,9 +32,8 @@ public final class ReplicaSetKeeper {
   /** The offset up to which writes are confirmed; -1 if there is none. */
   long confirmedOffset() {
     ServerState state = participant.state();
-    return state.leading() && participant.isDataAsDurableAsSaved()
-        ? state.view().orElseThrow().confirmedOffset(this::offsetOf)
-        : -1;
+    long offset = state.leading() ? state.view().orElseThrow().confirmedOffset(this::offsetOf) : -1;
+    return offset >= 0 && participant.isDurable(offset) ? offset : -1;
   }
 
   private long offsetOf(String id) {

@@ -211,10 +211,12 @@ public final class SyncedWrites implements ReplyGate {
       return;
     }
     long upTo = restsOn;
+    // Without a term, even "nothing to delete" may be wrong about the group's data.
+    boolean lacksTerm = participant.isManaged() && !participant.state().leading();
     if (mayWrite && held.hasWritten(client.writeOffset())) {
       upTo = client.writeOffset();
       unconfirmed.wrote(upTo);
-    } else if (reads.revealsData() && held.hasReply()) {
+    } else if ((reads.revealsData() || (mayWrite && lacksTerm)) && held.hasReply()) {
       hold(held, acks.askBeyond(history.offset()), !mayWrite);
       return;
     }

@@ -183,13 +183,16 @@ final class ReplicaCommands {
   /** REPLICATION UNFENCE epoch: goes on as before, unless somebody else has fenced it since. */
   private void unfence(Call call) {
     long epoch = epochOf(call);
+    MasterLink link = upstream.link();
     if (upstream.fencing().isUp()) {
       if (epoch < upstream.fencing().epoch()) {
         throw stale(epoch);
       }
       upstream.unfence();
-    } else if (parts.participant().state().isWaitingIn(epoch) && upstream.link() == null) {
-      upstream.reconnect();
+    } else if (parts.participant().isManaged()
+        && epoch >= parts.participant().state().promised().epoch()
+        && (link == null || link.stage() == LinkStage.HANDSHAKE)) {
+      upstream.reconnect(); // A handshake under way may have asked before the master led.
     }
     call.reply().ok();
   }

@@ -64,6 +64,9 @@ public final class Upstream implements MasterLinkOwner {
   /** What the master was told last on this link. */
   private long acknowledged;
 
+  /** Whether the last acknowledgement was held back, because the files were not ready. */
+  private boolean owesAck;
+
   public Upstream(OwnParts parts, Engine engine) {
     this.parts = parts;
     this.engine = engine;
@@ -115,7 +118,8 @@ public final class Upstream implements MasterLinkOwner {
 
   /** A replica names its member id in the handshake only with sync-replicas. */
   private void relink() {
-    if (isLinkUp() && (follower != null) != (parts.settings().syncReplicas.value() > 0)) {
+    boolean isOn = parts.settings().syncReplicas.value() > 0;
+    if (isOn ? follower == null && isLinkUp() : follower != null) {
       reconnect();
     }
   }
@@ -325,13 +329,14 @@ public final class Upstream implements MasterLinkOwner {
     reconnect();
   }
 
-  private void drop() {
+  /** Closes the links to the master and to the source of a fetch. */
+  public void drop() {
     fetch.end();
     dropMaster();
   }
 
   /** Closes the link to the master; the next retry opens it again if that is allowed. */
-  public void dropMaster() {
+  void dropMaster() {
     MasterLink current = link;
     if (current != null) {
       current.end();
@@ -352,6 +357,9 @@ public final class Upstream implements MasterLinkOwner {
     }
     fetch.tick();
     relink();
+    if (owesAck) {
+      acknowledge();
+    }
     if (engine.now() - lastSecondMillis >= Retries.SECOND) {
       lastSecondMillis = engine.now();
       fetch.everySecond();
@@ -394,8 +402,7 @@ public final class Upstream implements MasterLinkOwner {
         parts.settings().syncReplicas.value() > 0 ? new ViewFollower(participant) : null;
     follower = next;
     if (next != null) {
-      // The master of a FAILOVER leads no term yet; it refuses the PSYNC after it has taken over.
-      Handshake.Sent judge = handsOver ? reply -> null : next::judge;
+      Handshake.Sent judge = handsOver ? next::judgeSuccessor : next::judge;
       handshake.say(judge, "REPLCONF", ViewFollower.OPTION, participant.state().id());
     }
     if (!participant.isManaged()) {
@@ -464,9 +471,9 @@ public final class Upstream implements MasterLinkOwner {
   @Override
   public long acknowledgeable() {
     ViewFollower views = follower;
-    if (views == null || (parts.persistence().catchUp() && views.mayAcknowledge())) {
-      acknowledged = parts.history().offset();
-    }
+    long offset = parts.history().offset();
+    owesAck = views != null && !(parts.persistence().catchUp(offset) && views.mayAcknowledge());
+    acknowledged = owesAck ? acknowledged : offset;
     return acknowledged;
   }
 
@@ -491,6 +498,7 @@ public final class Upstream implements MasterLinkOwner {
   public void lost(MasterLink from, Loss loss, String why) {
     boolean wasUp = from.isUp();
     link = null;
+    follower = null;
     if (wasUp) {
       downSinceMillis = engine.now();
       standing.stopped(from, loss != Loss.UNUSABLE && loss != Loss.REFUSED);

@@ -52,6 +52,13 @@ public final class ViewFollower {
         : new Handshake.Objection(Loss.OUTDATED, "it is not a master of this lossless group");
   }
 
+  /** The same for the target of a FAILOVER, which leads no term yet but must be able to. */
+  Handshake.@Nullable Objection judgeSuccessor(String reply) {
+    return !participant.isManaged() || reply.startsWith("-" + NOT_LEADING)
+        ? null
+        : new Handshake.Objection(Loss.REJECTED, "it is not a replica of this lossless group");
+  }
+
   /** The stream carries an announcement; returns false if it is none of this protocol. */
   boolean announced(String word) {
     if (participant.position().offset() < linkedAt) {
@@ -68,11 +75,10 @@ public final class ViewFollower {
   /** Whether the replica may acknowledge its offset. Stores an announced view first. */
   boolean mayAcknowledge() {
     View view = announced;
-    if (view != null
-        && !participant.save(participant.state().follow(view, participant.position()))) {
+    if (view != null && !participant.follow(view)) {
       return false;
     }
     announced = null;
-    return !participant.isManaged() || participant.isDataAsDurableAsSaved();
+    return !participant.isManaged() || participant.isDurable(Long.MAX_VALUE);
   }
 }

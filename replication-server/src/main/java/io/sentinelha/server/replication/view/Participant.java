@@ -4,6 +4,7 @@ import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.persist.Persistence;
@@ -39,6 +40,7 @@ public final class Participant {
 
   private ServerState state;
   private String savedDurability = Persistence.VOLATILE;
+  private boolean isSaved = true;
   private boolean saveFails;
 
   public Participant(
@@ -119,7 +121,7 @@ public final class Participant {
   /** Writes a state to disk and takes it. Returns false, with nothing changed, if that fails. */
   public boolean save(ServerState next) {
     // An append-only file that was just turned on counts when its first rewrite has finished.
-    boolean notYet = savedDurability.equals(Persistence.VOLATILE) && !persistence.catchUp();
+    boolean notYet = isVolatile() && !persistence.catchUp(history.offset());
     String durability = notYet ? Persistence.VOLATILE : persistence.durability();
     try {
       persistence.markPosition(!durability.equals(savedDurability));
@@ -137,6 +139,7 @@ public final class Participant {
     }
     boolean joins = !isManaged();
     saveFails = false;
+    isSaved = true;
     savedDurability = durability;
     state = next;
     if (joins && isManaged()) {
@@ -149,10 +152,12 @@ public final class Participant {
 
   /** For a state that claims less than the one before: it holds even if it cannot be saved. */
   private void adopt(ServerState next) {
-    if (!save(next)) {
-      state = next;
-      savedDurability = ""; // No write is acknowledged until a save succeeds.
-    }
+    isSaved = save(next);
+    state = next;
+  }
+
+  private boolean isVolatile() {
+    return savedDurability.equals(Persistence.VOLATILE);
   }
 
   private void requireSyncReplicas() {
@@ -167,10 +172,21 @@ public final class Participant {
     }
   }
 
+  /** Saved only so that the rank survives an intact restart, which needs an append-only file. */
   private void leaveHistory() {
     if (state.history().equals(history.id())) {
-      adopt(state.leaveHistory(position()));
+      state = state.leaveHistory(position());
+      isSaved = isVolatile() ? isSaved : save(state);
     }
+  }
+
+  /** Stores a master's view, unless this repeats it. Returns false if it cannot be saved. */
+  public boolean follow(View view) {
+    boolean isKnown =
+        state.witness()
+            && state.view().equals(Optional.of(view))
+            && state.history().equals(history.id());
+    return isKnown || save(state.follow(view, position()));
   }
 
   public void stepDown() {
@@ -185,12 +201,12 @@ public final class Participant {
     }
   }
 
-  /** Whether the data would be there again after the kind of restart that the file names. */
-  public boolean isDataAsDurableAsSaved() {
-    if (!persistence.catchUp()) {
-      return savedDurability.equals(Persistence.VOLATILE);
+  /** Whether the data up to this offset would survive the kind of restart that the file names. */
+  public boolean isDurable(long offset) {
+    if (!persistence.catchUp(offset)) {
+      return isSaved && isVolatile();
     }
-    return savedDurability.equals(persistence.durability()) || save(state);
+    return (isSaved && savedDurability.equals(persistence.durability())) || save(state);
   }
 
   /** The fields of INFO replication. */
