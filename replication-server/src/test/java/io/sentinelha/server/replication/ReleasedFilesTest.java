@@ -3,14 +3,16 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.FreePorts;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files that commit 0814b44 wrote, with every type in its small and its large form. */
+/** Files of earlier releases. Those of 0814b44 have every type in its small and its large form. */
 final class ReleasedFilesTest {
   /** What that server answered to DEBUG DIGEST. */
   private static final String DIGEST = "+4258de6e4879533acc4bcb5dc60968e3f18cf3e7";
@@ -20,13 +22,8 @@ final class ReleasedFilesTest {
   @ParameterizedTest(name = "appendonly {0}")
   @ValueSource(strings = {"yes", "no"})
   void theyOpenWhole(String appendOnly) throws Exception {
-    Path released = Path.of("src/test/resources/io/sentinelha/server/released");
     Path dir = folder.resolve("data");
-    try (Stream<Path> files = Files.walk(released)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, dir.resolve(released.relativize(file)));
-      }
-    }
+    Path released = copy("released", dir);
     try (Node ours =
         Node.ours(
             dir,
@@ -44,5 +41,39 @@ final class ReleasedFilesTest {
       assertThat(ours.line("ACL LIST")).contains(Files.readAllLines(released.resolve("users.acl")));
       assertThat(ours.line("AUTH app Ex4mplePass")).isEqualTo("+OK\r\n");
     }
+  }
+
+  /** A replica of release fba73d48 confirmed a write, was fenced in epoch 7, and was killed. */
+  @Test
+  void aFirstPromiseBuildsOnTheReleasedRankAndFence() throws Exception {
+    try (ManagedGroup group = new ManagedGroup(folder)) {
+      Node empty = group.start();
+      int port = FreePorts.next();
+      copy("fba73d48/released", group.directory(port));
+      Node upgraded = group.start(port, ManagedGroup.replicaOf(empty));
+      String rank = upgraded.info("replication_rank");
+      assertThat(rank).isEqualTo("3503340513/0.1.231");
+      assertThat(upgraded.line("REPLICATION PROMISE 7.1")).startsWith("-STALEEPOCH");
+
+      group.promise(upgraded);
+      upgraded = group.restart(upgraded, ManagedGroup.replicaOf(empty));
+
+      assertThat(upgraded.info("replication_rank")).isEqualTo(rank);
+      assertThat(upgraded.info("replication_witness")).isEqualTo("1");
+      group.elect(upgraded, empty);
+      ManagedGroup.assertConfirms(upgraded);
+      assertThat(rank).startsWith(ManagedGroup.view(upgraded).era() + "/");
+      assertThat(empty.line("GET k")).contains("acknowledged");
+    }
+  }
+
+  private static Path copy(String resource, Path target) throws IOException {
+    Path source = Path.of("src/test/resources/io/sentinelha/server", resource);
+    try (Stream<Path> files = Files.walk(source)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, target.resolve(source.relativize(file)));
+      }
+    }
+    return source;
   }
 }

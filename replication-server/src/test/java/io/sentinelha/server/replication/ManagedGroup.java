@@ -1,0 +1,204 @@
+package io.sentinelha.server.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewChange;
+import io.sentinelha.quorum.view.ViewText;
+import io.sentinelha.server.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** In-process servers, and the commands that a supervisor sends them in a view change. */
+final class ManagedGroup implements AutoCloseable {
+
+  static final String OK = "+OK\r\n";
+  static final String DURABLE = "--sync-replicas 1 --appendonly yes";
+
+  private final Path root;
+  private final List<Node> running = new ArrayList<>();
+  private long epoch = 10;
+
+  ManagedGroup(Path root) {
+    this.root = root;
+  }
+
+  /** Starts a server with an append-only file, in the master role. */
+  Node start() throws Exception {
+    return start(FreePorts.next(), DURABLE);
+  }
+
+  Node start(int port, String directives) throws Exception {
+    String all = "--repl-ping-replica-period 3600 " + directives;
+    Node node = Node.ours(port, directory(port), all.strip().split(" ", -1));
+    running.add(node);
+    until(() -> node.info("loading").equals("0"));
+    return node;
+  }
+
+  Path directory(int port) {
+    return root.resolve(Integer.toString(port));
+  }
+
+  Path viewFile(Node node) {
+    return directory(node.port()).resolve("replication.view");
+  }
+
+  void stop(Node node) throws IOException {
+    if (running.remove(node)) {
+      node.close();
+    }
+  }
+
+  Node restart(Node node, String directives) throws Exception {
+    stop(node);
+    return start(node.port(), directives);
+  }
+
+  /** Directives of a server that starts as a replica. */
+  static String replicaOf(Node master) {
+    return DURABLE + " --replicaof 127.0.0.1 " + master.port();
+  }
+
+  static void delete(Path tree) throws IOException {
+    try (Stream<Path> files = Files.walk(tree)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+
+  long epoch() {
+    return epoch;
+  }
+
+  /** Collects promises for the next epoch. */
+  ViewChange promise(Node... servers) throws IOException {
+    epoch++;
+    Term term = new Term(epoch, servers[0].port());
+    Map<String, Report> reports = new LinkedHashMap<>();
+    List<Member> members = new ArrayList<>();
+    for (Node server : servers) {
+      assertThat(server.line("REPLICATION PROMISE " + term)).isEqualTo(OK);
+      reports.put(member(server).address(), report(server));
+      members.add(member(server));
+    }
+    return new ViewChange(term, reports, new ReplicaSet(1, members));
+  }
+
+  /** A whole view change, which the first server must be entitled to win. */
+  void elect(Node master, Node... replicas) throws IOException {
+    ViewChange change =
+        promise(Stream.concat(Stream.of(master), Stream.of(replicas)).toArray(Node[]::new));
+    assertThat(change.setWithoutQuorum()).isEmpty();
+    assertThat(change.isUpToDate(report(master))).isTrue();
+    lead(change, master, replicas);
+  }
+
+  void lead(ViewChange change, Node master, Node... replicas) throws IOException {
+    reconfigure(master, "NO ONE");
+    assertThat(master.line("REPLICATION LEAD " + change.nextView() + " " + master.info("run_id")))
+        .isEqualTo(OK);
+    attach(master, replicas);
+  }
+
+  /** Points servers at the master, and waits until they have stored its view. */
+  void attach(Node master, Node... replicas) throws IOException {
+    for (Node replica : replicas) {
+      pointAt(master, replica);
+    }
+    for (Node replica : replicas) {
+      until(() -> isCaughtUp(replica, master));
+    }
+  }
+
+  static boolean isCaughtUp(Node replica, Node master) throws IOException {
+    return replica.info("replication_view").equals(master.info("replication_view"))
+        && replica.info("replication_witness").equals("1")
+        && replica.info("master_link_status").equals("up")
+        && position(replica).equals(position(master));
+  }
+
+  void pointAt(Node master, Node replica) throws IOException {
+    assertThat(reconfigure(replica, "127.0.0.1 " + master.port())).contains("+OK");
+    assertThat(replica.line("REPLICATION UNFENCE " + epoch)).isEqualTo(OK);
+  }
+
+  String reconfigure(Node server, String target) throws IOException {
+    server.line("REPLICATION EPOCH " + epoch);
+    server.line("MULTI");
+    server.line("SLAVEOF " + target);
+    return server.line("EXEC");
+  }
+
+  String fetch(Node server, Node source, Position wanted) throws IOException {
+    return server.line(
+        "REPLICATION FETCH %d 127.0.0.1 %d %d %s"
+            .formatted(epoch, source.port(), wanted.offset(), wanted.history()));
+  }
+
+  static Member member(Node server) throws IOException {
+    return new Member(server.info("replication_member"), "127.0.0.1:" + server.port());
+  }
+
+  static View view(Node server) throws IOException {
+    return ViewText.view(server.info("replication_view")).orElseThrow();
+  }
+
+  static Position position(Node server) throws IOException {
+    return new Position(server.info("master_replid"), server.number("master_repl_offset"));
+  }
+
+  static Report report(Node server) throws IOException {
+    return new Report(
+        server.info("replication_member"),
+        ViewText.term(server.info("replication_promised")).orElseThrow(),
+        ViewText.view(server.info("replication_view")),
+        ViewText.rank(server.info("replication_rank")).orElseThrow(),
+        position(server),
+        server.number("replication_witness") == 1,
+        server.number("replication_leading") == 1);
+  }
+
+  static void assertConfirms(Node master) throws IOException {
+    assertThat(master.line("INCR confirmed")).startsWith(":");
+  }
+
+  static void assertUnconfirmed(Node master, String request) throws IOException {
+    master.line("CONFIG SET sync-replicas-timeout 100");
+    assertThat(master.line(request)).startsWith("-UNCONFIRMED");
+    master.line("CONFIG SET sync-replicas-timeout 10000");
+  }
+
+  /** Like {@link Node#until}, without a delay before the first attempt. */
+  static void until(Callable<Boolean> condition) {
+    await()
+        .atMost(Node.PATIENCE)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .until(condition);
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (Node node : List.copyOf(running)) {
+      stop(node);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.sentinelha.server.replication;
+
+import static io.sentinelha.server.replication.ManagedGroup.DURABLE;
+import static io.sentinelha.server.replication.ManagedGroup.OK;
+import static io.sentinelha.server.replication.ManagedGroup.assertConfirms;
+import static io.sentinelha.server.replication.ManagedGroup.position;
+import static io.sentinelha.server.replication.ManagedGroup.report;
+import static io.sentinelha.server.replication.ManagedGroup.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.ViewChange;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** REPLICATION FETCH after a promise: {@code c} lacks writes that {@code a} and {@code b} have. */
+final class PromisedFetchTest extends ManagedGroupFixture {
+
+  private void leaveBehind(int bytes) throws Exception {
+    a.line("CONFIG SET repl-backlog-size 16kb");
+    b.line("CONFIG SET repl-backlog-size 16kb");
+    group.promise(c);
+    for (int i = 0; i < 10; i++) {
+      assertThat(a.line("SET late " + "x".repeat(bytes))).isEqualTo(OK);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 0, slave", "10, 0, master", "30000, 1, slave", "30000, 1, master"})
+  void thePreferredServerCopiesWhatItLacksAndLeads(int bytes, int fullSyncs, String role)
+      throws Exception {
+    leaveBehind(bytes);
+    Node source = role.equals("master") ? a : b;
+    long before = source.number("sync_full");
+    ViewChange change = group.promise(source, c);
+    assertThat(change.isUpToDate(report(c))).isFalse();
+    Position wanted = position(source);
+
+    assertThat(group.fetch(c, source, wanted)).isEqualTo(OK);
+
+    until(() -> position(c).covers(wanted));
+    assertThat(source.number("sync_full") - before).isEqualTo(fullSyncs);
+    group.lead(change, c, source);
+    assertConfirms(c);
+    assertThat(c.line("STRLEN late")).isEqualTo(":" + bytes + "\r\n");
+    assertThat(c.number("sync_full")).isZero();
+  }
+
+  @Test
+  void aSourceThatLostItsDataIsRefused() throws Exception {
+    leaveBehind(10);
+    group.promise(a, b, c);
+    Position wanted = position(b);
+    String digest = c.digest();
+    group.stop(b);
+    ManagedGroup.delete(group.directory(b.port()).resolve("appendonlydir"));
+    b = group.start(b.port(), DURABLE);
+
+    until(() -> group.fetch(c, b, wanted).contains("not those that the leader named"));
+
+    assertThat(c.digest()).isEqualTo(digest);
+  }
+
+  @Test
+  void aLaterPromiseEndsTheFetchAndRefusesItsRepetition() throws Exception {
+    leaveBehind(10);
+    group.promise(b, c);
+    Position unreachable = new Position(position(b).history(), Long.MAX_VALUE);
+    group.fetch(c, b, unreachable);
+    until(() -> b.number("connected_slaves") == 1);
+
+    assertThat(c.line("REPLICATION PROMISE 99.1")).isEqualTo(OK);
+
+    until(() -> b.number("connected_slaves") == 0);
+    assertThat(group.fetch(c, b, unreachable)).startsWith("-ERR");
+  }
+}
