@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -98,7 +99,7 @@ final class ManagedGroup implements AutoCloseable {
       reports.put(member(server).address(), report(server));
       members.add(member(server));
     }
-    return new ViewChange(term, reports, new ReplicaSet(1, members));
+    return new ViewChange(term, reports, new ReplicaSet(1, members), Set.of());
   }
 
   /** A whole view change, which the first server must be entitled to win. */
