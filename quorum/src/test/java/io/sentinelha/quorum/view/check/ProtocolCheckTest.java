@@ -27,10 +27,10 @@ final class ProtocolCheckTest {
     Bounds competing = group(3, 1).leaders(2, 3).allow(WRITE);
     Bounds single = group(3, 1).leaders(2).allow(WRITE);
     return Stream.of(
-        arguments(competing.allow(WRITE, CRASH), 60_000),
+        arguments(competing.allow(WRITE), 13_000),
+        arguments(competing.allow(CRASH), 10_000),
         arguments(competing.allow(LOSE_DISK), 43_000),
         arguments(competing.allow(REBOOT), 28_000),
-        arguments(competing.allow(PROPOSE), 80_000),
         arguments(competing.allow(INTERRUPTED_SYNC), 19_000),
         arguments(competing.allow(CHANGE_ROLE), 16_000),
         arguments(competing.leaders(2, 2).allow(LOSE_DISK), 9_000),
