@@ -1,8 +1,12 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.machine.Engine;
+import io.sentinelha.core.engine.model.DataNode;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,6 +33,8 @@ final class Twins {
           "DataNode.infoText",
           "Timers.heap",
           "Sleeper.place");
+
+  private static final Package MODEL = DataNode.class.getPackage();
 
   private final List<String> differences = new ArrayList<>();
   private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>();
@@ -198,7 +204,30 @@ final class Twins {
     } else if (was instanceof Enum<?> constant) {
       Object[] all = constant.getDeclaringClass().getEnumConstants();
       return Optional.of(all[(constant.ordinal() + 1) % all.length]);
+    } else if (was instanceof Record && was.getClass().getPackage().equals(MODEL)) {
+      return otherRecord(was);
     }
     return Optional.empty();
+  }
+
+  /** A copy of a record in which every component with a simple value differs. */
+  private static Optional<Object> otherRecord(Object was) {
+    try {
+      RecordComponent[] components = was.getClass().getRecordComponents();
+      Class<?>[] types = new Class<?>[components.length];
+      Object[] values = new Object[components.length];
+      for (int i = 0; i < components.length; i++) {
+        Method accessor = components[i].getAccessor();
+        accessor.setAccessible(true);
+        Object value = accessor.invoke(was);
+        types[i] = components[i].getType();
+        values[i] = other(value).orElse(value);
+      }
+      Constructor<?> constructor = was.getClass().getDeclaredConstructor(types);
+      constructor.setAccessible(true);
+      return Optional.of(constructor.newInstance(values));
+    } catch (ReflectiveOperationException e) {
+      throw new AssertionError(e);
+    }
   }
 }

@@ -89,7 +89,7 @@ public final class Chronicle implements FailoverObserver {
   public void down(Cause why) {
     DataNode node = primary.node();
     // Before the first report a link counts silence from its own beginning.
-    boolean wasHeard = node.infoAt != Times.NEVER;
+    boolean wasHeard = node.info().receivedAt() != Times.NEVER;
     long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
     // One that was made a replica answers all the time, but serves no writer.
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
@@ -406,12 +406,12 @@ public final class Chronicle implements FailoverObserver {
   @Override
   public void reported(DataNode node) {
     aftermath.reported(node);
-    if (node.reportedRole == Role.PRIMARY && node.address.equals(primary.address())) {
+    if (node.role().reported() == Role.PRIMARY && node.address.equals(primary.address())) {
       lastAsPrimary = ctx.now;
-    } else if (node.reportedRole == Role.PRIMARY
+    } else if (node.role().reported() == Role.PRIMARY
         && node != primary.node()
         && primary.isDown()
-        && !node.beingPromoted) {
+        && !node.task().beingPromoted()) {
       meanwhile(What.CLAIMS_ROLE, node.address.toString(), "");
     }
     if (lives.reported(primary, node)) {

@@ -28,12 +28,12 @@ record Life(
 
   static Life of(DataNode node) {
     return new Life(
-        node.runId,
-        node.history.map(History::id),
-        node.history.map(h -> OptionalLong.of(h.offset())).orElse(OptionalLong.empty()),
-        node.infoAt,
+        node.info().runId(),
+        node.info().history().map(History::id),
+        node.info().history().map(h -> OptionalLong.of(h.offset())).orElse(OptionalLong.empty()),
+        node.info().receivedAt(),
         node.infoAskedAt(),
-        node.keys,
+        node.info().keys(),
         Handover.silences(node.primary, node)
             && !(node.primary.handover instanceof Handover.Pausing));
   }
@@ -57,7 +57,11 @@ record Life(
   boolean isContinuedBy(DataNode node) {
     return stream
         .filter(
-            s -> node.history.filter(h -> h.id().equals(s) || h.previousId().equals(s)).isPresent())
+            s ->
+                node.info()
+                    .history()
+                    .filter(h -> h.id().equals(s) || h.previousId().equals(s))
+                    .isPresent())
         .isPresent();
   }
 }

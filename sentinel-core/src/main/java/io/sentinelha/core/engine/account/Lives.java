@@ -35,7 +35,9 @@ final class Lives {
       compare(node);
       return false;
     }
-    if (node.reportedRole != Role.PRIMARY || node.isLoading || node.runId.isEmpty()) {
+    if (node.role().reported() != Role.PRIMARY
+        || node.info().isLoading()
+        || node.info().runId().isEmpty()) {
       return false; // The stream is another's, or not all of it is there yet.
     }
     if (!whose.equals(Optional.of(node.address))) {
@@ -70,7 +72,7 @@ final class Lives {
   }
 
   private static boolean hasAllOf(DataNode replica, Life life) {
-    Optional<History> history = replica.history;
+    Optional<History> history = replica.info().history();
     return life.offset().isPresent()
         && history.map(History::id).equals(life.stream())
         && history.map(History::offset).orElse(Times.NEVER) >= life.offset().getAsLong();

@@ -107,7 +107,7 @@ record LossCount(
         before,
         Times.NEVER,
         false,
-        node.infoAt);
+        node.info().receivedAt());
   }
 
   LossCount reported(DataNode node) {
@@ -125,16 +125,16 @@ record LossCount(
     LossCount more = told.isPresent() ? atLeast(node, told, Source.REPORT_AFTERWARDS) : this;
     boolean isEnd =
         told.isPresent()
-            && node.runId.equals(life.runId())
-            && (node.reportedRole == Role.REPLICA || node.isFenced());
-    long end = isEnd && !isFinal ? node.infoAt : endedAt;
+            && node.info().runId().equals(life.runId())
+            && (node.role().reported() == Role.REPLICA || node.wasPausedAtLastInfo());
+    long end = isEnd && !isFinal ? node.info().receivedAt() : endedAt;
     return more.back().heard(caughtUpAt, isFinal || isEnd, end);
   }
 
   /** How far a node says that this stream goes: one that it holds, or that it went on from. */
   private OptionalLong toldLength(DataNode node) {
     if (isOf(node)) {
-      return OptionalLong.of(node.history.map(History::offset).orElse(0L));
+      return OptionalLong.of(node.info().history().map(History::offset).orElse(0L));
     }
     return continuedFrom(node, stream);
   }
@@ -142,7 +142,7 @@ record LossCount(
   /** Up to where a node has a stream that its own one continues. */
   static OptionalLong continuedFrom(DataNode node, Optional<String> stream) {
     Optional<History> history =
-        node.history.filter(h -> stream.filter(s -> s.equals(h.previousId())).isPresent());
+        node.info().history().filter(h -> stream.filter(s -> s.equals(h.previousId())).isPresent());
     // The first byte of the new stream is the one behind the last of the old.
     return history.isPresent()
         ? OptionalLong.of(Math.max(0, history.get().forkedAt() - 1))
@@ -150,11 +150,12 @@ record LossCount(
   }
 
   private boolean isOf(DataNode node) {
-    return stream.isPresent() && node.history.map(History::id).equals(stream);
+    return stream.isPresent() && node.info().history().map(History::id).equals(stream);
   }
 
   private LossCount atLeast(DataNode node, Source from) {
-    return atLeast(node, OptionalLong.of(node.history.map(History::offset).orElse(0L)), from);
+    return atLeast(
+        node, OptionalLong.of(node.info().history().map(History::offset).orElse(0L)), from);
   }
 
   private LossCount atLeast(DataNode node, OptionalLong offset, Source from) {
@@ -166,7 +167,7 @@ record LossCount(
             stream,
             offset,
             from,
-            node.infoAt,
+            node.info().receivedAt(),
             kept,
             isBack,
             life,

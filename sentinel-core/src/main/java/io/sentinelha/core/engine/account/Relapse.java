@@ -77,8 +77,9 @@ final class Relapse {
   private boolean isSettled(Life had) {
     boolean isHeld =
         primary.replicas().stream()
-            .anyMatch(r -> !r.isDown() && r.history.map(History::id).equals(had.stream()));
-    boolean isKept = primary.replicas().stream().anyMatch(r -> r.refusesEmpty || r.keepsMore);
+            .anyMatch(r -> !r.isDown() && r.info().history().map(History::id).equals(had.stream()));
+    boolean isKept =
+        primary.replicas().stream().anyMatch(r -> r.info().refusesEmpty() || r.info().keepsMore());
     boolean isQuiet = !primary.isDown() && primary.activeFailover().isEmpty();
     return !isHeld || (isQuiet && !isKept && Times.passed(ctx.now, since, SETTLED_MILLIS));
   }
@@ -95,7 +96,7 @@ final class Relapse {
    * keys as before.
    */
   private boolean isEmptied(Life had) {
-    OptionalLong keys = primary.node().keys;
+    OptionalLong keys = primary.node().info().keys();
     return keys.isPresent() && keys.getAsLong() < (had.keys().orElse(0) + 1) / 2;
   }
 
@@ -113,7 +114,7 @@ final class Relapse {
     }
     DataNode node = primary.node();
     LossCount count = LossCount.afterRestart(node, had, kept(had));
-    String details = keys(had.keys()) + " before, " + keys(node.keys) + " now";
+    String details = keys(had.keys()) + " before, " + keys(node.info().keys()) + " now";
     Account account =
         new Account(
             primary.name,
@@ -136,7 +137,7 @@ final class Relapse {
             List.of(),
             Map.of(),
             Optional.of(count.loss()),
-            node.runId);
+            node.info().runId());
     aftermath.count(count);
     ctx.emit(new Effect.Chronicle(account));
     aftermath.ended(account);

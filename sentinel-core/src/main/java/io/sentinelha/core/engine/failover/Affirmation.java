@@ -86,7 +86,8 @@ public final class Affirmation {
    * more takes its place. The leader who did that is about to tell.
    */
   private static boolean isWellForAWhile(Context ctx, DataNode node, Agenda agenda) {
-    return node.upSince == Times.NEVER || agenda.due(ctx.now, node.upSince + TURN_MILLIS);
+    return node.health().upSince() == Times.NEVER
+        || agenda.due(ctx.now, node.health().upSince() + TURN_MILLIS);
   }
 
   /** All see it, and one is enough. */
@@ -99,7 +100,7 @@ public final class Affirmation {
 
   /** One that followed somebody else is pointed at the primary like any other. */
   private static void takeBack(Context ctx, WatchedPrimary primary, DataNode replica) {
-    if (replica.follows.equals(Optional.of(primary.node().address))
+    if (replica.info().follows().equals(Optional.of(primary.node().address))
         && isConfirmed(ctx, primary)
         && replica.link.canSend(1)) {
       long epoch = primary.configEpoch.value();

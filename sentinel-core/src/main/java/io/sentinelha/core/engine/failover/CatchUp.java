@@ -55,13 +55,16 @@ final class CatchUp {
     boolean isNew = best.cutOff.beginFetch(epoch);
     if (isNew) {
       String words = " from " + Notices.words(ctx.spoken(from.address));
-      String bytes = " bytes " + (from.offset - best.offset);
+      String bytes = " bytes " + (from.info().offset() - best.info().offset());
       ctx.announce(Notices.node(Level.WARNING, "+slave-catch-up", primary, best, words + bytes));
     }
     boolean isDue =
-        isNew || (!best.isReportOutdated() && agenda.due(ctx.now, best.infoAt + ASK_MILLIS));
+        isNew
+            || (!best.isReportOutdated()
+                && agenda.due(ctx.now, best.info().receivedAt() + ASK_MILLIS));
     if (isDue && best.link.canSend(2)) {
-      Request order = new Request.FetchStream(epoch, ctx.spoken(from.address), from.offset);
+      Request order =
+          new Request.FetchStream(epoch, ctx.spoken(from.address), from.info().offset());
       best.link.send(ctx, order, primary.settings.renamedCommands());
       best.askInfoNow(ctx, primary.settings);
     }
@@ -87,13 +90,16 @@ final class CatchUp {
    * other stream may have forked before writes that a third one has.
    */
   private static boolean goesOnFrom(DataNode other, DataNode best, Circumstances c) {
-    if (other.isDown() || other.isIncomplete || other.history.isEmpty() || best.history.isEmpty()) {
+    if (other.isDown()
+        || other.info().isIncomplete()
+        || other.info().history().isEmpty()
+        || best.info().history().isEmpty()) {
       return false;
     }
-    History theirs = other.history.get();
-    String stream = best.history.get().id();
-    return other.offset > best.offset
-        && theirs.heldOf(stream) >= Math.max(1, best.offset)
+    History theirs = other.info().history().get();
+    String stream = best.info().history().get().id();
+    return other.info().offset() > best.info().offset()
+        && theirs.heldOf(stream) >= Math.max(1, best.info().offset())
         && (theirs.id().equals(stream)
             || KeptWrites.areTheLast(other)
             || c.lineage().filter(known -> FormerPrimary.hasEverything(other, known)).isPresent()

@@ -19,19 +19,22 @@ final class DemotedPrimary {
    */
   static boolean isOutdone(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    return node.reportedRole == Role.REPLICA
-        && node.history.isPresent()
+    return node.role().reported() == Role.REPLICA
+        && node.info().history().isPresent()
         && primary.replicas().stream()
             .filter(
                 r ->
-                    r.history.map(History::id).equals(node.history.map(History::id))
-                        && r.offset > node.offset)
+                    r.info()
+                            .history()
+                            .map(History::id)
+                            .equals(node.info().history().map(History::id))
+                        && r.info().offset() > node.info().offset())
             .anyMatch(r -> ReplicaSelection.isFit(r, Situation.of(ctx, primary)));
   }
 
   static boolean livesAsReplica(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    return node.reportedRole == Role.REPLICA
+    return node.role().reported() == Role.REPLICA
         && !node.link.isSilent()
         && node.hasInfoSince(ctx.now, ctx.tuning.of(Period.INFO_PERIOD))
         && node.link.canSend(1)
@@ -43,23 +46,26 @@ final class DemotedPrimary {
    */
   private static boolean wouldEraseData(WatchedPrimary primary) {
     DataNode node = primary.node();
-    Optional<String> stream = node.history.map(History::id);
-    return !node.replicationUp
+    Optional<String> stream = node.info().history().map(History::id);
+    return !node.info().replicationUp()
         && !wasPromotedIntoARing(node)
-        && node.keys.isPresent()
+        && node.info().keys().isPresent()
         && primary.replicas().stream()
             .filter(
-                r -> r.reportedRole == Role.REPLICA && !r.history.map(History::id).equals(stream))
-            .anyMatch(r -> r.keys.orElse(0) > 2 * node.keys.getAsLong());
+                r ->
+                    r.role().reported() == Role.REPLICA
+                        && !r.info().history().map(History::id).equals(stream))
+            .anyMatch(r -> r.info().keys().orElse(0) > 2 * node.info().keys().getAsLong());
   }
 
   /** Whether two orders crossed: it was promoted, and follows a node that follows it. */
   private static boolean wasPromotedIntoARing(DataNode node) {
-    return node.history.filter(h -> h.forkedAt() >= 0).isPresent()
-        && node.follows
+    return node.info().history().filter(h -> h.forkedAt() >= 0).isPresent()
+        && node.info()
+            .follows()
             .flatMap(node.primary::replica)
-            .filter(r -> r.reportedRole == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
-            .flatMap(r -> r.follows)
+            .filter(r -> r.role().reported() == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
+            .flatMap(r -> r.info().follows())
             .equals(Optional.of(node.address));
   }
 
@@ -69,13 +75,13 @@ final class DemotedPrimary {
    */
   static boolean belongsToOthers(WatchedPrimary primary) {
     DataNode node = primary.node();
-    return node.replicationUp
-        && node.follows.filter(at -> !primary.has(primary.known(at))).isPresent();
+    return node.info().replicationUp()
+        && node.info().follows().filter(at -> !primary.has(primary.known(at))).isPresent();
   }
 
   /** A replica of such a one would become a second primary, beside the one that takes writes. */
   static boolean isNamedByMistake(Context ctx, WatchedPrimary primary) {
-    return !primary.node().hasLed
+    return !primary.node().role().hasLed()
         && primary.configEpoch.equals(Epoch.ZERO)
         && belongsToOthers(primary)
         && livesAsReplica(ctx, primary);
@@ -86,9 +92,9 @@ final class DemotedPrimary {
    * primary. Redis Sentinel does that to a replica that it saw as a primary before its promotion.
    */
   static boolean followsNobody(WatchedPrimary primary, DataNode node) {
-    return node.reportedRole == Role.REPLICA
-        && !node.replicationUp
+    return node.role().reported() == Role.REPLICA
+        && !node.info().replicationUp()
         && primary.nodes().stream()
-            .anyMatch(n -> n.isDown() && node.follows.equals(Optional.of(n.address)));
+            .anyMatch(n -> n.isDown() && node.info().follows().equals(Optional.of(n.address)));
   }
 }

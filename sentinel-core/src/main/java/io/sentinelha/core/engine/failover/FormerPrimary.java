@@ -22,8 +22,8 @@ final class FormerPrimary {
   static boolean mustBeDemoted(DataNode node) {
     WatchedPrimary primary = node.primary;
     DataNode leading = primary.node();
-    if (node.reportedRole != Role.PRIMARY
-        || node.isLoading
+    if (node.role().reported() != Role.PRIMARY
+        || node.info().isLoading()
         || node.isAliasOf(leading)
         || Lossless.isSuccessor(node)) {
       return false;
@@ -31,25 +31,26 @@ final class FormerPrimary {
     if (KeptWrites.areRanked(primary)) {
       return true;
     }
-    return !node.hasBeenItsReplica
-        && leading.reportedRole == Role.PRIMARY
-        && leading.hasLed
-        && !leading.attached.contains(node.address)
+    return !node.role().hasBeenItsReplica()
+        && leading.role().reported() == Role.PRIMARY
+        && leading.role().hasLed()
+        && !leading.info().attached().contains(node.address)
         && leading
-            .history
-            .flatMap(stream -> node.history.filter(own -> own.heldOf(stream.id()) == 0))
+            .info()
+            .history()
+            .flatMap(stream -> node.info().history().filter(own -> own.heldOf(stream.id()) == 0))
             .isPresent();
   }
 
   /** Whether it has all that the primary began with, and all that any other replica has. */
   static boolean hasEverything(DataNode node, History lineage) {
     return node.primary.settings.isLossless()
-        && node.reportedRole == Role.REPLICA
+        && node.role().reported() == Role.REPLICA
         && lineage.forkedAt() > 1
-        && node.history.filter(h -> hasBeginningOf(lineage, h)).isPresent()
+        && node.info().history().filter(h -> hasBeginningOf(lineage, h)).isPresent()
         && node.primary.replicas().stream()
             .filter(other -> other != node && (!other.isDown() || other.cutOff.reported() != 0))
-            .allMatch(other -> other.offset == 0 || covers(node, other));
+            .allMatch(other -> other.info().offset() == 0 || covers(node, other));
   }
 
   private static boolean hasBeginningOf(History lineage, History own) {
@@ -58,15 +59,15 @@ final class FormerPrimary {
 
   /** Whether the data of another node are known to be the beginning of this one's. */
   static boolean covers(DataNode node, DataNode other) {
-    if (node.history.isEmpty() || other.history.isEmpty()) {
+    if (node.info().history().isEmpty() || other.info().history().isEmpty()) {
       return false;
     }
-    History own = node.history.get();
-    History theirs = other.history.get();
-    long held = own.id().equals(theirs.id()) ? node.offset : own.heldOf(theirs.id());
-    boolean hasOnlyOlder = other.offset < theirs.forkedAt();
+    History own = node.info().history().get();
+    History theirs = other.info().history().get();
+    long held = own.id().equals(theirs.id()) ? node.info().offset() : own.heldOf(theirs.id());
+    boolean hasOnlyOlder = other.info().offset() < theirs.forkedAt();
     return Math.max(held, hasOnlyOlder ? own.heldOf(theirs.previousId()) : 0)
-        >= Math.max(1, other.offset);
+        >= Math.max(1, other.info().offset());
   }
 
   /**
@@ -74,12 +75,12 @@ final class FormerPrimary {
    * before that of a replica. Whatever the offsets say, that branch leads nowhere.
    */
   static boolean isLeftBehindBy(DataNode node, DataNode replica) {
-    if (node.history.isEmpty() || replica.history.isEmpty()) {
+    if (node.info().history().isEmpty() || replica.info().history().isEmpty()) {
       return false;
     }
-    History own = node.history.get();
-    History theirs = replica.history.get();
-    return (ReplicaSelection.wasNeverSynced(node) || node.reportedRole == Role.PRIMARY)
+    History own = node.info().history().get();
+    History theirs = replica.info().history().get();
+    return (ReplicaSelection.wasNeverSynced(node) || node.role().reported() == Role.PRIMARY)
         && theirs.forkedAt() > 0
         && !own.id().equals(theirs.id())
         && own.heldOf(theirs.previousId()) > 0;

@@ -24,7 +24,8 @@ final class KeptWrites {
       return isOfTheHighestRank(replica);
     }
     return replica.primary.replicas().stream()
-        .filter(keeper -> keeper.keepsMore && (keeper == replica || hasAllOf(replica, keeper)))
+        .filter(
+            keeper -> keeper.info().keepsMore() && (keeper == replica || hasAllOf(replica, keeper)))
         .anyMatch(
             keeper ->
                 replica.primary.replicas().stream()
@@ -35,16 +36,17 @@ final class KeptWrites {
   static boolean areRanked(WatchedPrimary primary) {
     return primary.settings.isLossless()
         && (primary.replicas().stream()
-                .anyMatch(r -> r.followsPrimary() && (r.keepsMore || r.refusesEmpty))
-            || primary.node().keepsMore
+                .anyMatch(
+                    r -> r.followsPrimary() && (r.info().keepsMore() || r.info().refusesEmpty()))
+            || primary.node().info().keepsMore()
             || primary.node().comeback.lost(primary).isPresent())
-        && rivals(primary).allMatch(node -> node.rank.isPresent())
+        && rivals(primary).allMatch(node -> node.info().rank().isPresent())
         && eras(primary) == 1;
   }
 
   private static long eras(WatchedPrimary primary) {
     return rivals(primary)
-        .flatMap(node -> node.rank.stream())
+        .flatMap(node -> node.info().rank().stream())
         .mapToLong(Rank::era)
         .filter(era -> era != 0)
         .distinct()
@@ -55,7 +57,7 @@ final class KeptWrites {
   private static Stream<DataNode> rivals(WatchedPrimary primary) {
     DataNode leading = primary.node();
     return Stream.concat(
-        Stream.of(leading).filter(node -> node.keepsMore),
+        Stream.of(leading).filter(node -> node.info().keepsMore()),
         primary.replicas().stream()
             .filter(node -> !node.isDown() && !node.isAliasOf(leading))
             .filter(node -> primary.replicas().stream().noneMatch(k -> wentAstray(node, k))));
@@ -63,11 +65,12 @@ final class KeptWrites {
 
   /** Whether its rank is of a term that the primary began with less, and without an election. */
   private static boolean wentAstray(DataNode node, DataNode keeper) {
-    return keeper.keepsMore
-        && node.history.filter(h -> isRefused(h.id(), keeper)).isPresent()
-        && node.rank
-            .filter(own -> own.epoch() <= keeper.rank.map(Rank::epoch).orElse(0L))
-            .flatMap(own -> node.primary.node().rank.filter(own::isOfTheTermOf))
+    return keeper.info().keepsMore()
+        && node.info().history().filter(h -> isRefused(h.id(), keeper)).isPresent()
+        && node.info()
+            .rank()
+            .filter(own -> own.epoch() <= keeper.info().rank().map(Rank::epoch).orElse(0L))
+            .flatMap(own -> node.primary.node().info().rank().filter(own::isOfTheTermOf))
             .isPresent();
   }
 
@@ -77,30 +80,35 @@ final class KeptWrites {
    */
   private static boolean isOfTheHighestRank(DataNode replica) {
     Optional<Rank> highest =
-        rivals(replica.primary).flatMap(node -> node.rank.stream()).max(Comparator.naturalOrder());
-    Optional<String> stream = replica.history.map(History::id);
+        rivals(replica.primary)
+            .flatMap(node -> node.info().rank().stream())
+            .max(Comparator.naturalOrder());
+    Optional<String> stream = replica.info().history().map(History::id);
     return rivals(replica.primary)
-            .filter(node -> node.rank.equals(highest))
+            .filter(node -> node.info().rank().equals(highest))
             .anyMatch(node -> node == replica || hasAllOf(replica, node))
         && rivals(replica.primary)
-            .filter(node -> node.reportedRole == Role.REPLICA && node.offset > replica.offset)
-            .noneMatch(node -> node.history.map(History::id).equals(stream));
+            .filter(
+                node ->
+                    node.role().reported() == Role.REPLICA
+                        && node.info().offset() > replica.info().offset())
+            .noneMatch(node -> node.info().history().map(History::id).equals(stream));
   }
 
   private static boolean hasAllOf(DataNode replica, DataNode keeper) {
     return !keeper.isDown()
-        && replica.reportedRole == Role.REPLICA
-        && !replica.isIncomplete
+        && replica.role().reported() == Role.REPLICA
+        && !replica.info().isIncomplete()
         && FormerPrimary.covers(replica, keeper);
   }
 
   /** A former primary's offset tells nothing: it counts writes that were never confirmed. */
   private static boolean mayBeLater(DataNode other, DataNode replica, DataNode keeper) {
-    if (other.isDown() || other.history.isEmpty() || replica.history.isEmpty()) {
+    if (other.isDown() || other.info().history().isEmpty() || replica.info().history().isEmpty()) {
       return false;
     }
-    String stream = other.history.get().id();
-    History own = replica.history.get();
+    String stream = other.info().history().get().id();
+    History own = replica.info().history().get();
     if (stream.equals(own.id()) || stream.equals(own.previousId()) || isRefused(stream, keeper)) {
       return false;
     }
@@ -114,15 +122,15 @@ final class KeptWrites {
       return false;
     }
     return ReplicaSelection.wasNeverSynced(replica)
-        ? other.offset > 0 && !FormerPrimary.covers(replica, other)
-        : other.offset > replica.offset
-            && !(other.keepsMore && ReplicaSelection.wasNeverSynced(other))
+        ? other.info().offset() > 0 && !FormerPrimary.covers(replica, other)
+        : other.info().offset() > replica.info().offset()
+            && !(other.info().keepsMore() && ReplicaSelection.wasNeverSynced(other))
             && !FormerPrimary.isLeftBehindBy(other, replica);
   }
 
   /** Whether one went on with the stream that the primary has lost, and another stayed behind. */
   private static boolean parts(History lost, History own, DataNode other) {
-    History theirs = other.history.orElseThrow();
+    History theirs = other.info().history().orElseThrow();
     return own.heldOf(lost.id()) >= Math.max(1, lost.forkedAt() - 1)
         && theirs.heldOf(lost.id()) == 0
         && theirs.heldOf(lost.previousId()) > 0;
@@ -131,7 +139,7 @@ final class KeptWrites {
   /** Whether the primary came back with this stream. An earlier report tells of the one it lost. */
   private static boolean isRefused(String stream, DataNode keeper) {
     DataNode leading = keeper.primary.node();
-    return leading.infoAt >= keeper.keepsMoreSince
-        && leading.history.filter(h -> h.id().equals(stream)).isPresent();
+    return leading.info().receivedAt() >= keeper.info().keepsMoreSince()
+        && leading.info().history().filter(h -> h.id().equals(stream)).isPresent();
   }
 }

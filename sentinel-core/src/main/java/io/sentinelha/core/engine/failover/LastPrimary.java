@@ -48,7 +48,7 @@ final class LastPrimary {
     OptionalLong firstBack =
         primary.replicas().stream()
             .filter(replica -> ReplicaSelection.isFit(replica, circumstances))
-            .mapToLong(replica -> replica.upSince)
+            .mapToLong(replica -> replica.health().upSince())
             .min();
     long patience = Math.min(LONGEST_MILLIS, primary.settings.failoverTimeoutMillis());
     long until = Math.max(firstBack.orElse(0), primary.objectivelyDownSince) + patience;
@@ -62,20 +62,24 @@ final class LastPrimary {
   /** Whether a replica was there when the primary went, and has what it can have. */
   private static boolean sawItGo(DataNode replica) {
     boolean hasReported =
-        replica.infoAt > replica.lastDownAt; // Since it came back, if it was away.
+        replica.info().receivedAt()
+            > replica.health().lastDownAt(); // Since it came back, if it was away.
     return !replica.isDown() && hasReported && !wasStartedWithoutIt(replica);
   }
 
   /** Whether a replica has been restarted and has not met the primary since. */
   private static boolean wasStartedWithoutIt(DataNode replica) {
-    if (replica.reportedRole == Role.REPLICA) {
+    if (replica.role().reported() == Role.REPLICA) {
       return ReplicaSelection.wasNeverSynced(replica);
     }
     // One that was promoted while it ran goes on from the primary's writes.
     DataNode gone = replica.primary.node();
-    boolean cameBack = replica.upSince != Times.NEVER && replica.upSince >= gone.downSince;
-    Optional<String> stream = gone.history.map(History::id);
-    boolean goesOn = stream.isPresent() && replica.history.map(History::previousId).equals(stream);
+    boolean cameBack =
+        replica.health().upSince() != Times.NEVER
+            && replica.health().upSince() >= gone.health().downSince();
+    Optional<String> stream = gone.info().history().map(History::id);
+    boolean goesOn =
+        stream.isPresent() && replica.info().history().map(History::previousId).equals(stream);
     return cameBack || !goesOn;
   }
 }

@@ -31,8 +31,8 @@ final class LockedPrimary {
 
   private static boolean isLinked(DataNode replica) {
     return !replica.isDown()
-        && replica.reportedRole == Role.REPLICA
-        && replica.replicationUp
-        && replica.follows.equals(Optional.of(replica.primary.node().address));
+        && replica.role().reported() == Role.REPLICA
+        && replica.info().replicationUp()
+        && replica.info().follows().equals(Optional.of(replica.primary.node().address));
   }
 }

@@ -89,7 +89,7 @@ public final class Lossless {
   /** One that is loading cannot say yet what it has. */
   private static List<DataNode> cutOff(WatchedPrimary primary, long epoch) {
     return primary.replicas().stream()
-        .filter(r -> (r.cutOff.isIn(epoch) && !r.isLoading) || isSuccessor(r))
+        .filter(r -> (r.cutOff.isIn(epoch) && !r.info().isLoading()) || isSuccessor(r))
         .toList();
   }
 
@@ -110,12 +110,16 @@ public final class Lossless {
    */
   private static boolean isPredecessor(DataNode replica) {
     DataNode leading = replica.primary.node();
-    return replica.reportedRole == Role.PRIMARY
+    return replica.role().reported() == Role.PRIMARY
         && !replica.isDown()
-        && leading.reportedRole == Role.REPLICA
-        && leading.replicationUp
-        && replica.history.isPresent()
-        && replica.history.map(History::id).equals(leading.history.map(History::previousId))
+        && leading.role().reported() == Role.REPLICA
+        && leading.info().replicationUp()
+        && replica.info().history().isPresent()
+        && replica
+            .info()
+            .history()
+            .map(History::id)
+            .equals(leading.info().history().map(History::previousId))
         && replica.primary.replicas().stream().anyMatch(Lossless::isSuccessor);
   }
 
@@ -135,18 +139,18 @@ public final class Lossless {
   static boolean isSuccessor(DataNode replica) {
     WatchedPrimary primary = replica.primary;
     if (!primary.settings.isLossless()
-        || replica.reportedRole != Role.PRIMARY
+        || replica.role().reported() != Role.PRIMARY
         || replica.isDown()
         || !primary.isDown()
-        || replica.history.isEmpty()
-        || primary.node().history.isEmpty()) {
+        || replica.info().history().isEmpty()
+        || primary.node().info().history().isEmpty()) {
       return false;
     }
     if (KeptWrites.areTheLast(replica)) {
       return true; // It was promoted because the primary had come back with less.
     }
-    History own = replica.history.get();
-    String stream = primary.node().history.get().id();
+    History own = replica.info().history().get();
+    String stream = primary.node().info().history().get().id();
     return own.id().equals(stream)
         ? hasSteppedDownFor(replica)
         : own.previousId().equals(stream)
@@ -158,16 +162,18 @@ public final class Lossless {
   /** Whom the primary followed before its own promotion is its predecessor, and does not count. */
   private static boolean hasSteppedDownFor(DataNode replica) {
     DataNode leading = replica.primary.node();
-    return leading.reportedRole == Role.REPLICA
-        && leading.follows.equals(Optional.of(replica.address));
+    return leading.role().reported() == Role.REPLICA
+        && leading.info().follows().equals(Optional.of(replica.address));
   }
 
   private static boolean isCoveredBy(History successor, DataNode node) {
-    return node.history
+    return node.info()
+        .history()
         .map(
             h ->
                 h.id().equals(successor.id())
-                    || (h.id().equals(successor.previousId()) && node.offset < successor.forkedAt())
+                    || (h.id().equals(successor.previousId())
+                        && node.info().offset() < successor.forkedAt())
                     || h.offset() == 0)
         .orElse(true);
   }
@@ -198,7 +204,7 @@ public final class Lossless {
       case FENCED -> {
         replica.cutOff.answered(answer.epoch());
         replica.cutOff.takeReport(answer.epoch(), ctx.now);
-        replica.offset = answer.offset();
+        replica.reportedOffset(answer.offset());
         replica.wantInfo();
       }
       case UNKNOWN -> { // The best that can be had there is a fresh report.

@@ -47,14 +47,16 @@ final class Patience {
     if (!ReplicaSelection.wasNeverSynced(best)) {
       return false;
     }
-    long since = best.upSince == Times.NEVER ? selecting.since() : best.upSince;
+    long since =
+        best.health().upSince() == Times.NEVER ? selecting.since() : best.health().upSince();
     long patience = PATIENCES_WITH_LOADING_REPLICAS * primary.settings.downAfterMillis();
     for (DataNode other : primary.replicas()) {
-      if (other == best || other.priority == 0) {
+      if (other == best || other.info().priority() == 0) {
         continue;
       }
-      boolean isBack = other.link.isOpen() && other.infoAt > other.lastDownAt;
-      long wait = !isBack ? OTHERS_RETURN_MILLIS : other.isLoading ? patience : 0;
+      boolean isBack =
+          other.link.isOpen() && other.info().receivedAt() > other.health().lastDownAt();
+      long wait = !isBack ? OTHERS_RETURN_MILLIS : other.info().isLoading() ? patience : 0;
       if (wait > 0 && !agenda.due(ctx.now, since + wait)) {
         return true;
       }
@@ -70,7 +72,7 @@ final class Patience {
     Optional<Endpoint> gone = Optional.of(primary.node().address);
     return primary.replicas().stream()
         .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
-        .anyMatch(r -> r.replicationUp && r.follows.equals(gone));
+        .anyMatch(r -> r.info().replicationUp() && r.info().follows().equals(gone));
   }
 
   /** Whether a replica that could be chosen has not reported since the failover began. */
@@ -78,6 +80,6 @@ final class Patience {
       WatchedPrimary primary, long since, Circumstances circumstances) {
     return primary.replicas().stream()
         .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
-        .anyMatch(r -> r.infoAt < since);
+        .anyMatch(r -> r.info().receivedAt() < since);
   }
 }

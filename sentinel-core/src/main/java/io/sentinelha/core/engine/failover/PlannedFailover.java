@@ -129,8 +129,11 @@ public final class PlannedFailover {
   /** A node reported. What the primary says now was asked behind the pause: no write follows. */
   public static void reported(DataNode node) {
     if (node.primary.handover instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
-      node.history.ifPresent(
-          own -> node.primary.handover = new CatchingUp(node, c.since(), own.offset(), c.must()));
+      node.info()
+          .history()
+          .ifPresent(
+              own ->
+                  node.primary.handover = new CatchingUp(node, c.since(), own.offset(), c.must()));
     }
   }
 
@@ -179,9 +182,12 @@ public final class PlannedFailover {
   }
 
   private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
-    Optional<String> stream = primary.node().history.map(History::id);
+    Optional<String> stream = primary.node().info().history().map(History::id);
     return Switchover.target(ctx, primary)
-        .filter(best -> best.history.map(History::id).equals(stream) && best.offset >= goal)
+        .filter(
+            best ->
+                best.info().history().map(History::id).equals(stream)
+                    && best.info().offset() >= goal)
         .isPresent();
   }
 

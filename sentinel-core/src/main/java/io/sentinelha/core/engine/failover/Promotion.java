@@ -147,7 +147,7 @@ public final class Promotion {
       return;
     }
     DataNode chosen = best.get();
-    chosen.beingPromoted = true;
+    chosen.beingPromoted(true);
     primary.observer.selected(chosen);
     ctx.announce(Notices.node(Level.WARNING, "+selected-slave", primary, chosen));
     ctx.announce(Notices.node(Level.NOTICE, "+failover-state-send-slaveof-noone", primary, chosen));
@@ -174,7 +174,7 @@ public final class Promotion {
   private static void giveUp(Context ctx, WatchedPrimary primary) {
     String why = "no replica is fit to be promoted";
     if (DemotedPrimary.livesAsReplica(ctx, primary) && DemotedPrimary.belongsToOthers(primary)) {
-      Endpoint other = ctx.spoken(primary.node().follows.orElseThrow());
+      Endpoint other = ctx.spoken(primary.node().info().follows().orElseThrow());
       abort(ctx, primary, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
       ctx.announce(
           Notices.primary(
@@ -241,17 +241,18 @@ public final class Promotion {
       tryAnother(ctx, primary, node);
       return;
     }
-    node.pointedAt
+    node.task()
+        .pointedAt()
         .filter(at -> again)
         .ifPresent(at -> Repointing.sendPointer(ctx, primary, node, at, true));
-    node.pointedAt = Optional.empty();
+    node.pointedAt(Optional.empty());
   }
 
   /** It has refused both forms of the order, so waiting is of no use if there is another one. */
   private static void tryAnother(Context ctx, WatchedPrimary primary, DataNode refusing) {
-    refusing.refusedPromotion = true;
+    refusing.refusedPromotion();
     if (ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
-        .filter(next -> !next.refusedPromotion)
+        .filter(next -> !next.task().refusedPromotion())
         .isPresent()) {
       abort(
           ctx,
@@ -293,7 +294,7 @@ public final class Promotion {
     if (primary.failover() instanceof Selecting || primary.failover() instanceof Ordering) {
       primary.activeFailover().ifPresent(stage -> Affirmation.nobodyElse(ctx, primary, stage));
     }
-    primary.nodes().forEach(node -> node.beingPromoted = false);
+    primary.nodes().forEach(node -> node.beingPromoted(false));
     primary.enter(Failover.IDLE);
     primary.observer.aborted(why);
     primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());

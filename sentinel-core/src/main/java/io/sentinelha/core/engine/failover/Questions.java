@@ -40,7 +40,8 @@ public final class Questions {
   private static long period(Context ctx, WatchedPrimary primary) {
     long usual = ctx.tuning.of(Period.ASK_PERIOD);
     boolean undecided = !primary.isObjectivelyDown() || primary.failover() instanceof Electing;
-    long since = primary.isDown() ? primary.node().downSince : primary.failover().since();
+    long since =
+        primary.isDown() ? primary.node().health().downSince() : primary.failover().since();
     boolean young = ctx.now - since < URGENCY_LASTS_MILLIS;
     return undecided && young ? Math.min(usual, ctx.storm.stretch(URGENT_MILLIS)) : usual;
   }
@@ -76,7 +77,7 @@ public final class Questions {
     boolean useful =
         primary.isDown()
             && !primary.isObjectivelyDown()
-            && ctx.now - primary.node().downSince < URGENCY_LASTS_MILLIS;
+            && ctx.now - primary.node().health().downSince() < URGENCY_LASTS_MILLIS;
     if (useful) {
       primary.opinions().stream()
           .filter(o -> !o.saidDown())

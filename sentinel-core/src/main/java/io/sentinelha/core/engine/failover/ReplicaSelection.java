@@ -104,7 +104,7 @@ public final class ReplicaSelection {
           lineage,
           primaryHadKeys,
           primaryGone,
-          other.map(o -> o.offset).orElse(Long.MAX_VALUE),
+          other.map(o -> o.info().offset()).orElse(Long.MAX_VALUE),
           continued,
           offsetFirst);
     }
@@ -151,16 +151,16 @@ public final class ReplicaSelection {
     if (c.now - link.lastValidReply() > longestSilence(c)) {
       return Optional.of(Exclusion.SILENT);
     }
-    if (replica.priority == 0) {
+    if (replica.info().priority() == 0) {
       return Optional.of(Exclusion.PRIORITY_ZERO);
     }
-    if (replica.isLoading) {
+    if (replica.info().isLoading()) {
       return Optional.of(Exclusion.LOADING);
     }
     if (replica.isAliasOf(replica.primary.node())) {
       return Optional.of(Exclusion.ALIAS);
     }
-    if (replica.isInCluster) {
+    if (replica.info().isInCluster()) {
       return Optional.of(Exclusion.IN_CLUSTER);
     }
     if (!replica.hasInfoSince(c.now, oldestInfo(c))) {
@@ -169,7 +169,7 @@ public final class ReplicaSelection {
     if (KeptWrites.areTheLast(replica)) {
       return Optional.empty();
     }
-    return replica.linkDownMillis > longestWithoutLink(c)
+    return replica.info().linkDownMillis() > longestWithoutLink(c)
         ? Optional.of(Exclusion.LINK_DOWN_TOO_LONG)
         : unfitData(replica, c);
   }
@@ -177,7 +177,7 @@ public final class ReplicaSelection {
   private static Optional<Exclusion> unfitData(DataNode replica, Circumstances c) {
     Optional<Kinship> kinship = kinship(replica, c);
     boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
-    boolean empty = replica.keys.equals(OptionalLong.of(0));
+    boolean empty = replica.info().keys().equals(OptionalLong.of(0));
     if (foreign && wasNeverSynced(replica) && !mayHaveForgotten(replica)) {
       return Optional.of(Exclusion.FOREIGN_DATA);
     }
@@ -194,12 +194,13 @@ public final class ReplicaSelection {
     if (kinship.isEmpty()) {
       return false;
     }
-    if (!replica.recovery.isOver() && replica.offset < c.otherwise) {
+    if (!replica.recovery.isOver() && replica.info().offset() < c.otherwise) {
       return true;
     }
     return switch (kinship.get()) {
       case SAME ->
-          wasNeverSynced(replica) && replica.offset < c.lineage.map(History::offset).orElse(0L);
+          wasNeverSynced(replica)
+              && replica.info().offset() < c.lineage.map(History::offset).orElse(0L);
       case PRIOR -> true;
       case FOREIGN ->
           (!hasAllOfALinkedOne(replica) && !continues(replica, c)) || isOutdated(replica, c);
@@ -208,32 +209,34 @@ public final class ReplicaSelection {
 
   /** A replica that has lost this primary, but not since its own start. */
   static boolean isLinkedLately(DataNode replica) {
-    return replica.reportedRole == Role.REPLICA
+    return replica.role().reported() == Role.REPLICA
         && !wasNeverSynced(replica)
-        && replica.follows.equals(Optional.of(replica.primary.node().address));
+        && replica.info().follows().equals(Optional.of(replica.primary.node().address));
   }
 
   /** Whether it was linked lately, or is as far in the same stream as one that was. */
   private static boolean hasAllOfALinkedOne(DataNode replica) {
-    Optional<String> stream = replica.history.map(History::id);
+    Optional<String> stream = replica.info().history().map(History::id);
     return isLinkedLately(replica)
         || (stream.isPresent()
             && replica.primary.replicas().stream()
                 .filter(
                     other ->
-                        !other.isDown() && isLinkedLately(other) && other.offset <= replica.offset)
-                .anyMatch(other -> other.history.map(History::id).equals(stream)));
+                        !other.isDown()
+                            && isLinkedLately(other)
+                            && other.info().offset() <= replica.info().offset())
+                .anyMatch(other -> other.info().history().map(History::id).equals(stream)));
   }
 
   /** Whether another replica has followed further from where this one stopped. */
   private static boolean isOutdated(DataNode replica, Circumstances c) {
-    return replica.history.map(h -> c.continued.contains(h.id())).orElse(false);
+    return replica.info().history().map(h -> c.continued.contains(h.id())).orElse(false);
   }
 
   /** Whether somebody has made it a primary in this one's place already. */
   private static boolean continues(DataNode replica, Circumstances c) {
     return c.lineage
-        .flatMap(l -> replica.history.map(h -> h.previousId().equals(l.id())))
+        .flatMap(l -> replica.info().history().map(h -> h.previousId().equals(l.id())))
         .orElse(false);
   }
 
@@ -242,8 +245,9 @@ public final class ReplicaSelection {
    * whose data are in it, as the append-only file of redis-server.
    */
   private static boolean mayHaveForgotten(DataNode replica) {
-    boolean unnamed = replica.history.map(h -> h.offset() == 0 && h.forkedAt() < 0).orElse(false);
-    return replica.hasFollowed && unnamed && replica.keys.orElse(0) > 0;
+    boolean unnamed =
+        replica.info().history().map(h -> h.offset() == 0 && h.forkedAt() < 0).orElse(false);
+    return replica.role().hasFollowed() && unnamed && replica.info().keys().orElse(0) > 0;
   }
 
   static long longestSilence(Circumstances c) {
@@ -270,12 +274,13 @@ public final class ReplicaSelection {
     private Comparator<DataNode> comparator(Circumstances c) {
       return switch (this) {
         case LINEAGE -> Comparator.comparingInt(replica -> doubt(replica, c));
-        case REFUSAL -> Comparator.comparing(replica -> replica.refusedPromotion);
-        case PRIORITY -> Comparator.comparingInt(replica -> replica.priority);
-        case OFFSET -> Comparator.<DataNode>comparingLong(replica -> replica.offset).reversed();
+        case REFUSAL -> Comparator.comparing(replica -> replica.task().refusedPromotion());
+        case PRIORITY -> Comparator.comparingInt(replica -> replica.info().priority());
+        case OFFSET ->
+            Comparator.<DataNode>comparingLong(replica -> replica.info().offset()).reversed();
         case RUN_ID ->
-            Comparator.<DataNode, Boolean>comparing(replica -> replica.runId.isEmpty())
-                .thenComparing(replica -> replica.runId.toLowerCase(Locale.ROOT));
+            Comparator.<DataNode, Boolean>comparing(replica -> replica.info().runId().isEmpty())
+                .thenComparing(replica -> replica.info().runId().toLowerCase(Locale.ROOT));
         case ADDRESS -> Comparator.comparing(replica -> replica.address.toString());
       };
     }
@@ -313,7 +318,7 @@ public final class ReplicaSelection {
       return -1;
     }
     int doubt = doubtOfLineage(replica, c);
-    return replica.isIncomplete ? Math.max(2, doubt) : doubt;
+    return replica.info().isIncomplete() ? Math.max(2, doubt) : doubt;
   }
 
   private static int doubtOfLineage(DataNode replica, Circumstances c) {
@@ -337,16 +342,24 @@ public final class ReplicaSelection {
    * lead to it.
    */
   private static boolean isLeftBehind(DataNode node) {
-    Optional<String> before = node.history.map(History::previousId);
-    return node.reportedRole == Role.PRIMARY
+    Optional<String> before = node.info().history().map(History::previousId);
+    return node.role().reported() == Role.PRIMARY
         && node.primary.replicas().stream()
-            .filter(r -> !r.isDown() && r.reportedRole == Role.REPLICA && r.keys.orElse(0) > 0)
-            .filter(r -> r.priority > 0 && !r.history.map(History::id).equals(before))
-            .anyMatch(r -> r.offset > node.offset || node.keys.equals(OptionalLong.of(0)));
+            .filter(
+                r ->
+                    !r.isDown()
+                        && r.role().reported() == Role.REPLICA
+                        && r.info().keys().orElse(0) > 0)
+            .filter(
+                r -> r.info().priority() > 0 && !r.info().history().map(History::id).equals(before))
+            .anyMatch(
+                r ->
+                    r.info().offset() > node.info().offset()
+                        || node.info().keys().equals(OptionalLong.of(0)));
   }
 
   static Optional<Kinship> kinship(DataNode replica, Circumstances c) {
-    Optional<Kinship> plain = c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));
+    Optional<Kinship> plain = c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));
     boolean isAsGoodAsPrior =
         plain.equals(Optional.of(Kinship.FOREIGN))
             && FormerPrimary.hasEverything(replica, c.lineage.orElseThrow());
@@ -355,6 +368,6 @@ public final class ReplicaSelection {
 
   /** A replica reports -1 seconds without its primary when it had none since it started. */
   static boolean wasNeverSynced(DataNode replica) {
-    return replica.linkDownMillis < 0;
+    return replica.info().linkDownMillis() < 0;
   }
 }

@@ -11,9 +11,9 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.DataNode.Reconfiguration;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Handover;
+import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -40,7 +40,7 @@ public final class Repointing {
     if (stage.promoted().isDown() && !timeIsUp) {
       return; // Nobody can follow it now. If it stays away, it must be failed over in its turn.
     }
-    if (stage.promoted().reportedRole == Role.REPLICA) {
+    if (stage.promoted().role().reported() == Role.REPLICA) {
       undone(ctx, primary, stage);
       return;
     }
@@ -77,7 +77,10 @@ public final class Repointing {
    */
   private static boolean hasLostWrites(WatchedPrimary primary, Reconfiguring stage) {
     return primary.replicas().stream()
-        .anyMatch(r -> r.keepsMore && r.follows.equals(Optional.of(stage.promoted().address)));
+        .anyMatch(
+            r ->
+                r.info().keepsMore()
+                    && r.info().follows().equals(Optional.of(stage.promoted().address)));
   }
 
   /**
@@ -139,8 +142,8 @@ public final class Repointing {
   private static void expire(Context ctx, WatchedPrimary primary, Agenda agenda) {
     long timeout = ctx.tuning.of(Period.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : primary.replicas()) {
-      if (replica.reconfiguration == Reconfiguration.SENT
-          && agenda.due(ctx.now, replica.reconfiguringSince + timeout + 1)) {
+      if (replica.task().reconfiguration() == Reconfiguration.SENT
+          && agenda.due(ctx.now, replica.task().since() + timeout + 1)) {
         ctx.announce(Notices.node(Level.NOTICE, "-slave-reconf-sent-timeout", primary, replica));
         primary.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
         replica.reconfigure(Reconfiguration.DONE, ctx.now);
@@ -153,12 +156,14 @@ public final class Repointing {
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
-            : primary.replicas().stream().filter(r -> r.reconfiguration.isUnderWay()).count();
+            : primary.replicas().stream()
+                .filter(r -> r.task().reconfiguration().isUnderWay())
+                .count();
     for (DataNode replica : primary.replicas()) {
       boolean open =
           replica != stage.promoted()
               && !replica.isAliasOf(stage.promoted())
-              && replica.reconfiguration == Reconfiguration.NONE;
+              && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < primary.settings.parallelSyncs() && open && replica.link.canSend(1)) {
         point(ctx, primary, replica, stage.promoted().address);
         replica.reconfigure(Reconfiguration.SENT, ctx.now);
@@ -173,8 +178,8 @@ public final class Repointing {
     for (DataNode replica : primary.replicas()) {
       boolean untold =
           replica != stage.promoted()
-              && (replica.reconfiguration == Reconfiguration.NONE
-                  || replica.reconfiguration == Reconfiguration.IN_PROGRESS);
+              && (replica.task().reconfiguration() == Reconfiguration.NONE
+                  || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
       if (untold && replica.link.canSend(1)) {
         point(ctx, primary, replica, stage.promoted().address);
         ctx.announce(Notices.node(Level.NOTICE, "+slave-reconf-sent-be", primary, replica));
@@ -185,7 +190,7 @@ public final class Repointing {
 
   /** Makes a node follow another; what it does shows in its next report. */
   public static void point(Context ctx, WatchedPrimary primary, DataNode node, Endpoint at) {
-    node.pointedAt = Optional.of(at);
+    node.pointedAt(Optional.of(at));
     sendPointer(ctx, primary, node, at, false);
   }
 
@@ -206,7 +211,7 @@ public final class Repointing {
         ctx,
         new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch),
         primary.settings.renamedCommands());
-    if (node.reportedRole == Role.PRIMARY) {
+    if (node.role().reported() == Role.PRIMARY) {
       node.askInfoNow(ctx, primary.settings); // Its last offset is gone once it has copied.
     } else {
       node.wantInfo();
@@ -216,7 +221,7 @@ public final class Repointing {
   private static boolean isComplete(WatchedPrimary primary, Reconfiguring stage) {
     return primary.replicas().stream()
         .filter(r -> r != stage.promoted() && !r.isDown() && !r.isAliasOf(stage.promoted()))
-        .allMatch(r -> r.reconfiguration == Reconfiguration.DONE);
+        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
   }
 
   private static void finish(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
@@ -226,19 +231,20 @@ public final class Repointing {
     primary.observer.switched(to);
     Switchover.ended(ctx, primary);
     primary.moveTo(to);
-    primary.node().hasLed = true; // It said so when it was promoted.
+    primary.node().confirmedAsMaster(); // It said so when it was promoted.
   }
 
   /** A replica that is being pointed at the new primary reported. */
   public static void replicaReported(
       Context ctx, WatchedPrimary primary, Reconfiguring stage, DataNode replica) {
-    if (replica.reconfiguration == Reconfiguration.SENT
-        && replica.follows.equals(Optional.of(stage.promoted().address))) {
+    if (replica.task().reconfiguration() == Reconfiguration.SENT
+        && replica.info().follows().equals(Optional.of(stage.promoted().address))) {
       replica.reconfigure(Reconfiguration.IN_PROGRESS, ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+slave-reconf-inprog", primary, replica));
       primary.observer.noteNode(What.REPLICA_FOLLOWS, replica);
     }
-    if (replica.reconfiguration == Reconfiguration.IN_PROGRESS && replica.replicationUp) {
+    if (replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS
+        && replica.info().replicationUp()) {
       replica.reconfigure(Reconfiguration.DONE, ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+slave-reconf-done", primary, replica));
       primary.observer.noteNode(What.REPLICA_LINKED, replica);

@@ -39,7 +39,11 @@ final class Shortfall {
       WatchedPrimary primary, DataNode best, List<DataNode> candidates) {
     DataNode leading = primary.node();
     long beginning =
-        leading.history.map(h -> leading.hasLed ? h.forkedAt() - 1 : h.offset()).orElse(0L);
+        leading
+            .info()
+            .history()
+            .map(h -> leading.role().hasLed() ? h.forkedAt() - 1 : h.offset())
+            .orElse(0L);
     // Where one replica confirms, somebody has acknowledged all that a primary was promoted with.
     boolean isAnybodySuspect =
         primary.settings.enforcedGuard().syncReplicas() == 1 && leading.comeback.before().isEmpty();
@@ -47,28 +51,29 @@ final class Shortfall {
         candidates.stream()
             .filter(
                 node ->
-                    best.offset < beginning
+                    best.info().offset() < beginning
                         ? isAnybodySuspect || isEmpty(node)
                         : isEmpty(node) && mayHaveHadMore(node, best))
             .count();
     return forgetful > 0
-        && leading.rank.filter(rank -> rank.offset() > 0).isPresent()
+        && leading.info().rank().filter(rank -> rank.offset() > 0).isPresent()
         && candidates.size() - forgetful < Lossless.needed(primary);
   }
 
   private static boolean isEmpty(DataNode node) {
-    return node.rank.filter(rank -> rank.offset() == 0).isPresent();
+    return node.info().rank().filter(rank -> rank.offset() == 0).isPresent();
   }
 
   private static boolean mayHaveHadMore(DataNode restarted, DataNode best) {
-    return (restarted.hasFollowed || restarted.primary.node().attached.contains(restarted.address))
-        && !restarted.recovery.isMadeUpForBy(best.offset);
+    return (restarted.role().hasFollowed()
+            || restarted.primary.node().info().attached().contains(restarted.address))
+        && !restarted.recovery.isMadeUpForBy(best.info().offset());
   }
 
   private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
     int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
     return doubt < 0
-        || (doubt == 0 && other.offset > best.offset)
+        || (doubt == 0 && other.info().offset() > best.info().offset())
         || (doubt > 0 && !KeptWrites.areTheLast(best) && mayBeNewer(other, best, c))
         || (doubt > 0 && !KeptWrites.areTheLast(best) && mayHaveKeptANewerStream(other, best, c))
         || hasMoreFromBefore(other, best, c);
@@ -83,8 +88,8 @@ final class Shortfall {
       return false;
     }
     History known = c.lineage().orElseThrow();
-    long held = other.history.map(h -> h.heldOf(known.previousId())).orElse(0L);
-    return Math.min(held, known.heldOf(known.previousId())) > best.offset;
+    long held = other.info().history().map(h -> h.heldOf(known.previousId())).orElse(0L);
+    return Math.min(held, known.heldOf(known.previousId())) > best.info().offset();
   }
 
   /**
@@ -99,11 +104,11 @@ final class Shortfall {
     if (!isUnexplained) {
       return false;
     }
-    History theirs = other.history.orElseThrow();
+    History theirs = other.info().history().orElseThrow();
     History known = c.lineage().orElseThrow();
     return !theirs.id().equals(known.previousId())
         && (theirs.forkedAt() < 0
-            ? other.offset > best.offset
+            ? other.info().offset() > best.info().offset()
             : theirs.forkedAt() >= known.forkedAt());
   }
 
@@ -115,12 +120,16 @@ final class Shortfall {
   private static boolean mayHaveKeptANewerStream(DataNode other, DataNode best, Circumstances c) {
     boolean isOfThePrimary =
         ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.SAME));
-    return other.reportedRole == Role.REPLICA
+    return other.role().reported() == Role.REPLICA
         && !(isOfThePrimary && FormerPrimary.isLeftBehindBy(other, best))
         && ReplicaSelection.wasNeverSynced(other)
-        && other.follows.equals(Optional.of(other.primary.node().address))
-        && other.offset > best.offset
-        && !other.history.map(History::id).equals(best.history.map(History::previousId))
+        && other.info().follows().equals(Optional.of(other.primary.node().address))
+        && other.info().offset() > best.info().offset()
+        && !other
+            .info()
+            .history()
+            .map(History::id)
+            .equals(best.info().history().map(History::previousId))
         && other.primary.node().comeback.lost(other.primary).isEmpty();
   }
 }

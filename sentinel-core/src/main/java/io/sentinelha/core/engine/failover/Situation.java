@@ -36,7 +36,7 @@ public final class Situation {
             ctx.tuning.of(Period.PING_PERIOD),
             ctx.tuning.of(Period.INFO_PERIOD),
             lineage(primary),
-            node.keys.orElse(0) > 0,
+            node.info().keys().orElse(0) > 0,
             node.link.isRefused(),
             Long.MAX_VALUE,
             continued(primary),
@@ -52,7 +52,7 @@ public final class Situation {
    * replica that went on to follow it tells.
    */
   private static Optional<History> lineage(WatchedPrimary primary) {
-    Optional<History> reported = primary.node().history;
+    Optional<History> reported = primary.node().info().history();
     if (reported.isEmpty()) {
       return reported;
     }
@@ -63,7 +63,7 @@ public final class Situation {
     String before = reported.get().id();
     return primary.replicas().stream()
         .filter(r -> !r.isDown() && ReplicaSelection.isLinkedLately(r))
-        .flatMap(r -> r.history.stream())
+        .flatMap(r -> r.info().history().stream())
         .filter(h -> h.previousId().equals(before))
         .max(Comparator.comparingLong(History::offset))
         .or(() -> reported);
@@ -74,7 +74,8 @@ public final class Situation {
     Set<String> all = new HashSet<>();
     for (DataNode replica : primary.replicas()) {
       replica
-          .history
+          .info()
+          .history()
           .filter(h -> !replica.isDown() && h.forkedAt() >= 0)
           .ifPresent(h -> all.add(h.previousId()));
     }
@@ -86,7 +87,7 @@ public final class Situation {
    * lost it, and they must not be found too old for that.
    */
   private static long downMillis(long now, DataNode node) {
-    return now - Math.min(node.downSince, node.link.view().lastValidReply());
+    return now - Math.min(node.health().downSince(), node.link.view().lastValidReply());
   }
 
   /**
@@ -95,11 +96,16 @@ public final class Situation {
   private static boolean wouldLoseWrites(WatchedPrimary primary, Circumstances usual) {
     return primary.handover != Handover.NONE
         && ReplicaSelection.select(List.copyOf(primary.replicas()), usual)
-            .filter(best -> !best.replicationUp || primary.handover instanceof Handover.Promoting)
+            .filter(
+                best ->
+                    !best.info().replicationUp() || primary.handover instanceof Handover.Promoting)
             .filter(
                 best ->
                     primary.replicas().stream()
-                        .anyMatch(r -> r.replicationUp && r.offset > best.offset))
+                        .anyMatch(
+                            r ->
+                                r.info().replicationUp()
+                                    && r.info().offset() > best.info().offset()))
             .isPresent();
   }
 }

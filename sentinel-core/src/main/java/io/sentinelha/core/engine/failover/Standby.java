@@ -110,7 +110,7 @@ public final class Standby {
     DataNode node = primary.node();
     if (!node.hasInfoSince(ctx.now, LOOK_MILLIS)) {
       node.wantInfo(); // The leader may have come further than it could tell.
-    } else if (node.reportedRole == Role.PRIMARY && ctx.mayLead()) {
+    } else if (node.role().reported() == Role.PRIMARY && ctx.mayLead()) {
       Affirmation.stand(ctx, primary);
     }
   }
@@ -126,9 +126,11 @@ public final class Standby {
     if (ctx.now < due) {
       return;
     }
-    if (former.infoAt < due || primary.node().infoAt < due) {
-      Stream.of(former, primary.node()).filter(n -> n.infoAt < due).forEach(DataNode::wantInfo);
-    } else if (primary.node().reportedRole == Role.PRIMARY && former.link.canSend(1)) {
+    if (former.info().receivedAt() < due || primary.node().info().receivedAt() < due) {
+      Stream.of(former, primary.node())
+          .filter(n -> n.info().receivedAt() < due)
+          .forEach(DataNode::wantInfo);
+    } else if (primary.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
       primary.standby = Optional.empty();
       Repointing.point(ctx, primary, former, primary.node().address);
       ctx.announce(Notices.node(Level.NOTICE, "+convert-to-slave", primary, former));
@@ -136,6 +138,6 @@ public final class Standby {
   }
 
   private static boolean hasFollowed(WatchedPrimary primary, DataNode former) {
-    return former.infoAt > primary.movedAt && former.reportedRole == Role.REPLICA;
+    return former.info().receivedAt() > primary.movedAt && former.role().reported() == Role.REPLICA;
   }
 }

@@ -49,7 +49,7 @@ public final class Verdicts {
   private static String figures(Exclusion why, DataNode replica, Circumstances c) {
     LinkView link = replica.link.view();
     return switch (why) {
-      case DOWN -> ", for " + (c.now() - replica.downSince) + " ms";
+      case DOWN -> ", for " + (c.now() - replica.health().downSince()) + " ms";
       case DISCONNECTED -> ", last valid answer " + ago(c.now(), link.lastValidReply());
       case SILENT ->
           ": "
@@ -60,19 +60,19 @@ public final class Verdicts {
       case PRIORITY_ZERO, LOADING, IN_CLUSTER, ALIAS, NO_DATA -> "";
       case INFO_TOO_OLD ->
           ": "
-              + ago(c.now(), replica.infoAt)
+              + ago(c.now(), replica.info().receivedAt())
               + ", "
               + ReplicaSelection.oldestInfo(c)
               + " ms allowed";
       case LINK_DOWN_TOO_LONG ->
           ": "
-              + replica.linkDownMillis / 1_000
+              + replica.info().linkDownMillis() / 1_000
               + " s, "
               + ReplicaSelection.longestWithoutLink(c) / 1_000
               + " s allowed";
       case OLDER_DATA ->
           ": offset "
-              + replica.offset
+              + replica.info().offset()
               + "; the master had "
               + c.lineage().map(History::offset).orElse(0L)
               + " and has been silent for "
@@ -80,7 +80,7 @@ public final class Verdicts {
               + " ms";
       case FOREIGN_DATA ->
           ": it has stream "
-              + replica.history.map(h -> brief(h.id())).orElse("?")
+              + replica.info().history().map(h -> brief(h.id())).orElse("?")
               + ", the master's is "
               + c.lineage().map(h -> brief(h.id())).orElse("?");
     };
@@ -93,11 +93,11 @@ public final class Verdicts {
   private static String merits(DataNode replica, Circumstances c) {
     return lineage(replica, c)
         + ", priority "
-        + replica.priority
+        + replica.info().priority()
         + ", offset "
-        + replica.offset
+        + replica.info().offset()
         + ", report "
-        + (c.now() - replica.infoAt)
+        + (c.now() - replica.info().receivedAt())
         + " ms old";
   }
 
@@ -106,30 +106,34 @@ public final class Verdicts {
       case LINEAGE -> lineage(other, c) + "; the chosen one: " + lineage(best, c);
       case REFUSAL -> "it has refused to be promoted";
       case PRIORITY ->
-          "priority " + other.priority + ", the chosen one has " + best.priority + " (lower first)";
+          "priority "
+              + other.info().priority()
+              + ", the chosen one has "
+              + best.info().priority()
+              + " (lower first)";
       case OFFSET ->
           "offset "
-              + other.offset
+              + other.info().offset()
               + ", the chosen one has "
-              + best.offset
+              + best.info().offset()
               + ": "
-              + (best.offset - other.offset)
+              + (best.info().offset() - other.info().offset())
               + " bytes more";
       case RUN_ID ->
           "equally good (priority "
-              + other.priority
+              + other.info().priority()
               + ", offset "
-              + other.offset
+              + other.info().offset()
               + "); the chosen one's run id "
-              + brief(best.runId)
+              + brief(best.info().runId())
               + " comes before "
-              + brief(other.runId);
+              + brief(other.info().runId());
       case ADDRESS -> "equally good; the chosen one's address comes first";
     };
   }
 
   private static String lineage(DataNode replica, Circumstances c) {
-    if (replica.isIncomplete) {
+    if (replica.info().isIncomplete()) {
       return "lacks what a command of the master did that it cannot run";
     }
     return switch (ReplicaSelection.doubt(replica, c)) {

@@ -338,8 +338,9 @@ public final class Engine {
     Optional<DataNode> node = present(e.link(), e.attempt());
     if (node.isPresent()) {
       node.get().link.pingAnswered(ctx.now, e.reply());
-      node.get().restartedAt =
-          e.reply() == Event.PingReply.PONG ? Times.NEVER : node.get().restartedAt;
+      if (e.reply() == Event.PingReply.PONG) {
+        node.get().restartedAt(Times.NEVER);
+      }
       if (e.reply() == Event.PingReply.BUSY) {
         killScript(node.get());
       }
@@ -376,8 +377,8 @@ public final class Engine {
 
   /** A node that is down because it runs a script is helped once. */
   private void killScript(DataNode node) {
-    if (node.isDown() && !node.scriptKillSent && node.link.canSend(1)) {
-      node.scriptKillSent = true;
+    if (node.isDown() && !node.health().scriptKillSent() && node.link.canSend(1)) {
+      node.scriptKillSent();
       node.link.send(ctx, new Request.KillScript(), node.primary.settings.renamedCommands());
     }
   }
@@ -440,7 +441,7 @@ public final class Engine {
     present(e.link(), e.attempt())
         .ifPresent(
             node -> {
-              node.guardInFlight = false;
+              node.guardAnswered();
               e.guard().ifPresent(guard -> GuardKeeper.read(ctx, node.primary, node, guard));
               node.primary.touch();
             });

@@ -11,9 +11,9 @@ import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.Restraints;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.DataNode.Reconfiguration;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Failover;
+import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.LinkedHashMap;
@@ -85,36 +85,36 @@ final class ViewBuilder {
 
   private NodeView of(WatchedPrimary primary, DataNode node) {
     Optional<String> stage =
-        node.reconfiguration == Reconfiguration.NONE
+        node.task().reconfiguration() == Reconfiguration.NONE
             ? Optional.empty()
-            : Optional.of(stageName(node.reconfiguration));
+            : Optional.of(stageName(node.task().reconfiguration()));
     return new NodeView(
         ctx.spoken(node.address),
         node == primary.node(),
-        node.runId,
+        node.info().runId(),
         node.link.view(),
-        node.downSince,
-        node.beingPromoted,
-        node.scriptKillSent,
-        node.restartedAt != Times.NEVER,
+        node.health().downSince(),
+        node.task().beingPromoted(),
+        node.health().scriptKillSent(),
+        node.health().restartedAt() != Times.NEVER,
         stage,
-        node.infoAt,
-        node.infoText,
-        node.reportedRole,
-        node.reportedRoleSince,
-        node.linkDownMillis,
-        node.replicationUp,
-        node.follows.map(ctx::spoken),
-        node.priority,
-        node.offset,
-        node.announced,
-        node.goodReplicas,
-        node.history,
-        node.isIncomplete,
-        node.isLoading,
-        node.isInCluster,
-        node.keys,
-        node.hasFollowed);
+        node.info().receivedAt(),
+        node.infoText(),
+        node.role().reported(),
+        node.role().since(),
+        node.info().linkDownMillis(),
+        node.info().replicationUp(),
+        node.info().follows().map(ctx::spoken),
+        node.info().priority(),
+        node.info().offset(),
+        node.info().announced(),
+        node.info().goodReplicas(),
+        node.info().history(),
+        node.info().isIncomplete(),
+        node.info().isLoading(),
+        node.info().isInCluster(),
+        node.info().keys(),
+        node.role().hasFollowed());
   }
 
   private static String stageName(Reconfiguration stage) {

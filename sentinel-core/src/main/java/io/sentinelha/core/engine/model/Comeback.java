@@ -26,25 +26,28 @@ public final class Comeback {
   /** The primary was restarted; this is what it had said last. */
   public void begin(DataNode before, NodeInfo now) {
     servingSince = Times.NEVER;
-    if (!before.hasLed) {
+    if (!before.role().hasLed()) {
       return; // It said that as a replica, and may have been promoted after the restart.
     }
     if (now.isLongUp() && !now.isLoading() && now.keys().orElse(0) > 0) {
       return; // This supervisor was away.
     }
     // Unless it was restarted once more before anybody had copied it.
-    Optional<String> stream = before.history.map(History::id);
+    Optional<String> stream = before.info().history().map(History::id);
     if (history.isEmpty()
         || before.primary.replicas().stream()
-            .anyMatch(r -> r.history.map(History::id).equals(stream) && r.keys.orElse(0) > 0)) {
-      history = before.history;
-      keys = before.keys.orElse(0);
+            .anyMatch(
+                r ->
+                    r.info().history().map(History::id).equals(stream)
+                        && r.info().keys().orElse(0) > 0)) {
+      history = before.info().history();
+      keys = before.info().keys().orElse(0);
     }
   }
 
   /** The node reported. */
   void reported(DataNode node, long now) {
-    if (history.isEmpty() || node.isLoading || node.keys.orElse(0) == 0) {
+    if (history.isEmpty() || node.info().isLoading() || node.info().keys().orElse(0) == 0) {
       servingSince = Times.NEVER;
     } else if (servingSince == Times.NEVER) {
       servingSince = now;
@@ -61,7 +64,8 @@ public final class Comeback {
   /** The stream that the primary wrote before, if a replica has more of it than the primary. */
   public Optional<History> lost(WatchedPrimary primary) {
     DataNode node = primary.node();
-    boolean mayTell = history.isPresent() && !node.isLoading && node.history.isPresent();
+    boolean mayTell =
+        history.isPresent() && !node.info().isLoading() && node.info().history().isPresent();
     return mayTell && primary.replicas().stream().anyMatch(r -> hasMore(node, r))
         ? history
         : Optional.empty();
@@ -74,26 +78,29 @@ public final class Comeback {
 
   private boolean hasMore(DataNode node, DataNode replica) {
     String stream = history.map(History::id).orElse("");
-    History now = node.history.orElseThrow();
+    History now = node.info().history().orElseThrow();
     // Once it is down, its next report must not make it well until the replica has reported too.
     boolean keepsIt =
         !replica.isDown()
             && replica.link.isOpen()
-            && replica.reportedRole == Role.REPLICA
-            && replica.infoAt
-                >= (node.isDown() ? Math.min(node.infoAt, node.downSince) : node.infoAt)
-            && replica.hasFollowed
-            && replica.priority > 0
-            && replica.keys.orElse(0) > 0
-            && replica.history.filter(h -> h.id().equals(stream)).isPresent();
+            && replica.role().reported() == Role.REPLICA
+            && replica.info().receivedAt()
+                >= (node.isDown()
+                    ? Math.min(node.info().receivedAt(), node.health().downSince())
+                    : node.info().receivedAt())
+            && replica.role().hasFollowed()
+            && replica.info().priority() > 0
+            && replica.info().keys().orElse(0) > 0
+            && replica.info().history().filter(h -> h.id().equals(stream)).isPresent();
     // The primary's last report may be seconds old; a replica that is further knows better.
-    boolean isFurther = replica.offset >= history.map(History::offset).orElse(0L);
-    long had = isFurther ? Math.max(keys, replica.keys.orElse(0)) : keys;
-    boolean isShorter = now.previousId().equals(stream) && now.forkedAt() <= replica.offset;
+    boolean isFurther = replica.info().offset() >= history.map(History::offset).orElse(0L);
+    long had = isFurther ? Math.max(keys, replica.info().keys().orElse(0)) : keys;
+    boolean isShorter =
+        now.previousId().equals(stream) && now.forkedAt() <= replica.info().offset();
     boolean isEmpty =
         !now.id().equals(stream)
             && !now.previousId().equals(stream)
-            && node.keys.orElse(had) < had / LEAST_SHARE;
+            && node.info().keys().orElse(had) < had / LEAST_SHARE;
     return keepsIt && had > 0 && (isShorter || isEmpty);
   }
 

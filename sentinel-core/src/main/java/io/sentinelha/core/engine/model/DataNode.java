@@ -3,454 +3,328 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Effect.Audience;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.Rank;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
-/** A primary or a replica, as far as it is known: what it said, and what is being done to it. */
+/**
+ * A master or a replica as this supervisor knows it. The state is held in immutable records, which
+ * only this class replaces.
+ */
 public final class DataNode {
 
-  /** How far the pointing of a replica at a new primary has come. */
-  public enum Reconfiguration {
-    NONE,
-    /** Told to follow. */
-    SENT,
-    /** Says that it follows. */
-    IN_PROGRESS,
-    /** Is connected. */
-    DONE;
+  /**
+   * Polling of the master's min-replicas settings.
+   *
+   * @param fixedAt when the settings were last corrected
+   */
+  public record GuardPoll(long readAt, long fixedAt, boolean inFlight) {}
 
-    public boolean isUnderWay() {
-      return this == SENT || this == IN_PROGRESS;
-    }
-  }
+  /** INFO requests: when the last one was sent, and how many are unanswered. */
+  private record InfoPoll(long sentAt, int pending) {}
 
-  private static final int DEFAULT_PRIORITY = 100;
+  /** The CLIENT PAUSE of a stale master: when it expires, and since when it is confirmed. */
+  private record WritePause(long until, long confirmedAt) {}
+
   private static final long REFUSED_HELLO_MILLIS = 500;
 
   public final WatchedPrimary primary;
   public final Endpoint address;
   public final Link link;
-
-  // Our judgement.
-  public long downSince = Times.NEVER;
-  public long lastDownAt = Times.NEVER;
-  public long upSince = Times.NEVER;
-  public long restartedAt = Times.NEVER;
-
-  /** Until when it was told to take no writes, because it is outdated. */
-  public long fencedUntil = Times.NEVER;
-
-  /** Since when it is known to take no writes for that; {@link Times#NEVER} when it is not. */
-  private long fenceHeldSince = Times.NEVER;
-
-  public boolean scriptKillSent;
-
-  // Our requests.
-  private long infoSentAt = Times.NEVER;
-  private boolean infoInFlight;
-
-  /** Questions that are open still and were put before the last one. */
-  private int earlierInfos;
-
   public final HelloTurn hello = new HelloTurn();
-  public long guardReadAt = Times.NEVER;
-  public long guardFixedAt = Times.NEVER;
-  public boolean guardInFlight;
 
-  // What it says.
-  public String runId = "";
-  public Role reportedRole;
-  public long reportedRoleSince;
-
-  /** Whether the reported role was the first word after a time of being down. */
-  public boolean returnedInRole;
-
-  public long infoAt = Times.NEVER;
-
-  public String infoText = "";
-  public Optional<History> history = Optional.empty();
-  public Optional<Rank> rank = Optional.empty();
-  public int goodReplicas = -1;
-
-  /** Who it said is attached to it. */
-  public List<Endpoint> attached = List.of();
-
-  // What it says as a replica.
-  public long linkDownMillis;
-  public Optional<Endpoint> follows = Optional.empty();
-  public long followsSince;
-  public boolean replicationUp;
-  public int priority = DEFAULT_PRIORITY;
-  public long offset;
-  public boolean announced = true;
-
-  /** Whether it keeps its data rather than follow its primary, which came back without any. */
-  public boolean refusesEmpty;
-
-  /** Whether it keeps its data because its primary came back without some of them. */
-  public boolean keepsMore;
-
-  public long keepsMoreSince = Times.NEVER;
-
-  /** Whether it had to leave out a command of its primary. */
-  public boolean isIncomplete;
-
-  /** Whether it is reading its data from disk. */
-  public boolean isLoading;
-
-  /** Whether its start is long ago. */
-  public boolean isLongUp;
-
-  /** Whether it refuses to be told whom to follow. */
-  public boolean isInCluster;
-
-  /** In all databases; empty when it does not say. */
-  public OptionalLong keys = OptionalLong.empty();
-
-  /** Whether it has said that it is a primary since it is this one. */
-  public boolean hasLed;
-
-  /** Whether it was seen up to date with this primary, be it before a restart. */
-  public boolean hasFollowed;
-
-  /** Whether it has said that it follows the primary since that one has its place. */
-  public boolean hasBeenItsReplica;
-
-  // What is being done to it.
-  public Reconfiguration reconfiguration = Reconfiguration.NONE;
-  public long reconfiguringSince = Times.NEVER;
-  public boolean beingPromoted;
-
-  /** Whether it answered the order with an error, since it started and the primary last moved. */
-  public boolean refusedPromotion;
-
-  /** What it must read again after a restart. */
+  /** The offset that a restarted replica must reach. */
   public final Recovery recovery = new Recovery();
 
-  /** When it last said that it was reading its data from disk. */
-  public long lastLoadingAt = Times.NEVER;
-
-  /** Orders that are to mend its role. */
+  /** Paces the commands that correct a wrong role. */
   public final Insistence mending = new Insistence();
 
-  /** Of a primary that was restarted. */
+  /** What a restarted master had before. */
   public final Comeback comeback = new Comeback();
 
-  /** For a choice that must not miss a write. */
+  /** The replica's fence in a lossless group. */
   public final CutOff cutOff = new CutOff();
 
-  /** Whom it was last told to follow, as long as the order may be repeated in another form. */
-  public Optional<Endpoint> pointedAt = Optional.empty();
+  private LastInfo info = LastInfo.NONE;
+  private String infoText = "";
+  private NodeHealth health = NodeHealth.UNKNOWN;
+  private ObservedRole role;
+  private NodeTask task = NodeTask.NONE;
+  private InfoPoll infoPoll = new InfoPoll(Times.NEVER, 0);
+  private GuardPoll guardPoll = new GuardPoll(Times.NEVER, Times.NEVER, false);
+  private WritePause writePause = new WritePause(Times.NEVER, Times.NEVER);
 
   DataNode(Context ctx, WatchedPrimary primary, Endpoint address, Role assumed, LinkId link) {
     this.primary = primary;
     this.address = address;
     this.link = new Link(link, Audience.DATA_NODE, ctx.now);
-    this.reportedRole = assumed;
-    this.reportedRoleSince = ctx.now;
-    this.followsSince = ctx.now;
+    this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false, false);
+  }
+
+  public LastInfo info() {
+    return info;
+  }
+
+  public String infoText() {
+    return infoText;
+  }
+
+  public NodeHealth health() {
+    return health;
+  }
+
+  public ObservedRole role() {
+    return role;
+  }
+
+  public NodeTask task() {
+    return task;
+  }
+
+  public GuardPoll guardPoll() {
+    return guardPoll;
   }
 
   public boolean isDown() {
-    return downSince != Times.NEVER;
+    return health.downSince() != Times.NEVER;
   }
 
   /** Whether another address leads to the same process. */
   public boolean isAliasOf(DataNode other) {
     return other != this
-        && !runId.isEmpty()
-        && runId.equals(other.runId)
+        && !info.runId().isEmpty()
+        && info.runId().equals(other.info.runId())
         && link.isOpen()
         && other.link.isOpen();
   }
 
-  /** From now on it counts as down. */
   public void wentDown(long now) {
-    downSince = now;
-    lastDownAt = now;
+    health = health.down(now);
   }
 
   public void cameBack(long now) {
-    downSince = Times.NEVER;
-    upSince = now;
-    scriptKillSent = false;
+    health = health.up(now);
+  }
+
+  /** Starts the timer of master-reboot-down-after-period; {@link Times#NEVER} stops it. */
+  public void restartedAt(long moment) {
+    health = health.withRestartedAt(moment);
+  }
+
+  public void scriptKillSent() {
+    health = health.withScriptKillSent();
   }
 
   /** Whether the node was not down at any time in the last {@code period}. */
   public boolean noDownFor(long now, long period) {
-    return Times.passed(now, lastDownAt, period);
+    return Times.passed(now, health.lastDownAt(), period);
   }
 
   /** Whether the last INFO came at most {@code age} ago. */
   public boolean hasInfoSince(long now, long age) {
-    return infoAt != Times.NEVER && now - infoAt <= age;
+    return info.receivedAt() != Times.NEVER && now - info.receivedAt() <= age;
   }
 
   /** Asks for INFO when the last request is older than the period. */
   public void askInfo(Context ctx, long period, PrimarySettings settings, Agenda agenda) {
-    if (infoInFlight || !link.canSend(1)) {
+    if (isReportOutdated() || !link.canSend(1)) {
       return;
     }
-    if (infoSentAt == Times.NEVER || agenda.due(ctx.now, infoSentAt + period)) {
+    if (infoPoll.sentAt == Times.NEVER || agenda.due(ctx.now, infoPoll.sentAt + period)) {
       askInfoNow(ctx, settings);
     }
   }
 
-  /** Asks for INFO now, behind what was just sent, even if an earlier question is still open. */
+  /** Asks for INFO now, behind what was just sent, even if an earlier request is unanswered. */
   public void askInfoNow(Context ctx, PrimarySettings settings) {
-    if (infoInFlight) {
-      earlierInfos++;
-    }
-    infoInFlight = true;
-    infoSentAt = ctx.now;
+    infoPoll = new InfoPoll(ctx.now, infoPoll.pending + 1);
     link.send(ctx, new Request.Info(), settings.renamedCommands());
   }
 
-  /** When the last report was asked for; {@link Times#NEVER} if a newer one is wanted. */
+  /** When the last INFO was requested; {@link Times#NEVER} if a newer one is wanted. */
   public long infoAskedAt() {
-    return infoInFlight ? Times.NEVER : infoSentAt;
+    return isReportOutdated() ? Times.NEVER : infoPoll.sentAt;
   }
 
-  /** The next look asks for INFO at once. */
+  /** Makes the next INFO request due at once. */
   public void wantInfo() {
-    infoSentAt = Times.NEVER;
+    infoPoll = new InfoPoll(Times.NEVER, infoPoll.pending);
   }
 
   public void infoAnswered() {
-    if (earlierInfos > 0) {
-      earlierInfos--;
-    } else {
-      infoInFlight = false;
-    }
+    infoPoll = new InfoPoll(infoPoll.sentAt, Math.max(0, infoPoll.pending - 1));
   }
 
-  /** The node answered an order to pause its writes. */
-  public void writesPaused(Optional<String> error, long now) {
-    if (error.isPresent() || fencedUntil <= now) {
-      fenceHeldSince = Times.NEVER;
-    } else if (fenceHeldSince == Times.NEVER) {
-      fenceHeldSince = now;
-    }
-  }
-
-  /** Whether it took no writes any more, for being outdated, when it made its last report. */
-  public boolean isFenced() {
-    return fenceHeldSince != Times.NEVER && fencedUntil > infoAt && infoAskedAt() >= fenceHeldSince;
-  }
-
-  /** Whether the last report may be older than what the node was last told to do. */
+  /** Whether the last INFO may be older than the last command sent to the node. */
   public boolean isReportOutdated() {
-    return infoInFlight;
+    return infoPoll.pending > 0;
+  }
+
+  public void guardRequested(long now) {
+    guardPoll = new GuardPoll(now, guardPoll.fixedAt, true);
+  }
+
+  public void guardAnswered() {
+    guardPoll = new GuardPoll(guardPoll.readAt, guardPoll.fixedAt, false);
+  }
+
+  /** The settings were corrected, so they are read again at once. */
+  public void guardFixed(long now) {
+    guardPoll = new GuardPoll(Times.NEVER, now, guardPoll.inFlight);
+  }
+
+  /**
+   * Until when writes are paused because the node is a stale master; may be {@link Times#NEVER}.
+   */
+  public long pausedUntil() {
+    return writePause.until;
+  }
+
+  public void pauseUntil(long moment) {
+    writePause = new WritePause(moment, writePause.confirmedAt);
+  }
+
+  /** The node replied to CLIENT PAUSE. */
+  public void writesPaused(Optional<String> error, long now) {
+    if (error.isPresent() || writePause.until <= now) {
+      writePause = new WritePause(writePause.until, Times.NEVER);
+    } else if (writePause.confirmedAt == Times.NEVER) {
+      writePause = new WritePause(writePause.until, now);
+    }
+  }
+
+  /** Whether the node was paused as a stale master when it produced its last INFO. */
+  public boolean wasPausedAtLastInfo() {
+    return writePause.confirmedAt != Times.NEVER
+        && writePause.until > info.receivedAt()
+        && infoAskedAt() >= writePause.confirmedAt;
   }
 
   /** Returns when the next hello is due. */
   public long helloAnswered(Context ctx, boolean accepted, long period) {
-    // A node that refuses is tried again soon: it may be loading, or its ACL may just be mended.
+    // A node that refuses is retried soon: it may be loading, or its ACL may be fixed any moment.
     return hello.answered(ctx, accepted ? period : Math.min(period, REFUSED_HELLO_MILLIS));
   }
 
-  /** Takes in what the node says of itself, but for its role. */
-  public void reported(NodeInfo info, long now) {
-    takeReplication(info, now);
-    takeData(info, now);
-    attached = info.replicas().stream().map(primary::known).toList();
-    cutOff.takeReport(info.fencedIn(), now);
+  /** Applies an INFO reply, except for the role in it. */
+  public void reported(NodeInfo reply, long now) {
+    LastInfo before = info;
+    info = before.updatedBy(reply, primary, now);
+    infoText = reply.text();
+    if (!info.runId().equals(before.runId())) {
+      task = task.withPromotion(task.beingPromoted(), false);
+    }
+    if (!info.follows().equals(before.follows())) {
+      followsSince(now);
+    }
+    if (followsPrimary()) {
+      role =
+          role.withHistory(
+              role.hasLed(),
+              role.hasFollowed() || reply.linkUp().orElse(false),
+              role.hasBeenItsReplica() || reply.primary().isPresent());
+    }
+    boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsPrimary();
+    if (lostMaster || (info.keepsMore() && !before.keepsMore())) {
+      primary.node().wantInfo(); // The master may have been demoted, or restarted with less data.
+    }
+    cutOff.takeReport(reply.fencedIn(), now);
     cutOff.reportCame();
     comeback.reported(this, now);
-    infoAt = now;
-    infoText = info.text();
   }
 
-  private void takeReplication(NodeInfo info, long now) {
-    linkDownMillis = info.linkDownSeconds() * 1_000;
-    Optional<Endpoint> said = info.primary().map(primary::known);
-    if (said.isPresent() && !said.equals(follows)) {
-      follows = said;
-      followsSince = now;
-    }
-    boolean lostPrimary = replicationUp && info.linkUp().equals(Optional.of(false));
-    if (lostPrimary && followsPrimary()) {
-      primary.node().wantInfo(); // Whoever is made a replica cuts its own ones off.
-    }
-    replicationUp = info.linkUp().orElse(replicationUp);
-    priority = info.priority().orElse(priority);
-    offset = info.replicaOffset().orElse(offset);
-    if (info.role().equals(Optional.of(Role.PRIMARY))) {
-      offset = info.history().map(History::offset).orElse(offset); // It may be chosen as it is.
-    }
-    announced = info.announced().orElse(announced);
-    goodReplicas = info.goodReplicas().orElse(-1);
-  }
-
-  private void takeData(NodeInfo info, long now) {
-    refusesEmpty = info.refusesEmpty();
-    takeRefusal(info, now);
-    isIncomplete = info.isIncomplete();
-    isLoading = info.isLoading();
-    isLongUp = info.isLongUp();
-    lastLoadingAt = isLoading ? now : lastLoadingAt;
-    isInCluster = info.isInCluster();
-    keys = info.keys().isPresent() ? info.keys() : keys;
-    history = info.history().or(() -> history);
-    rank = info.rank();
-    hasBeenItsReplica |= info.primary().isPresent() && followsPrimary();
-    hasFollowed |= followsPrimary() && info.linkUp().orElse(false);
-  }
-
-  /** One that was promoted has not asked the primary again: its last word holds. */
-  private void takeRefusal(NodeInfo info, long now) {
-    if (info.keepsMore() && !keepsMore) {
-      keepsMoreSince = now;
-      primary.node().wantInfo(); // With what has it come back?
-    }
-    boolean isSilent = info.role().equals(Optional.of(Role.PRIMARY));
-    boolean stillHolds = keepsMore && isSilent && followsPrimary() && info.keys().orElse(0) > 0;
-    keepsMore = info.keepsMore() || stillHolds;
+  /** The node reported its offset in another reply than INFO. */
+  public void reportedOffset(long offset) {
+    info = info.withOffset(offset);
   }
 
   public boolean followsPrimary() {
-    return follows.equals(Optional.of(primary.node().address));
+    return info.follows().equals(Optional.of(primary.node().address));
   }
 
   /**
-   * The node says that it has another role.
+   * The node reports a different role.
    *
-   * @param returned whether that is its first word after a time of being down
+   * @param returned whether this is its first reply after being down
    */
-  public void changedRole(Role role, boolean returned, long now) {
-    reportedRole = role;
-    reportedRoleSince = now;
-    returnedInRole = returned;
+  public void changedRole(Role reported, boolean returned, long now) {
+    role = role.changed(reported, returned, now);
     if (this != primary.node()) {
-      followsSince = now;
+      followsSince(now);
     }
   }
 
-  /** Assumes a role until the node says otherwise; what it said in its old position is void. */
-  void assume(Role role, long now) {
-    reportedRole = role;
-    reportedRoleSince = now;
-    followsSince = now;
-    returnedInRole = false;
-    hasLed = false;
+  /** The group's master has reported the master role. */
+  public void confirmedAsMaster() {
+    role = role.withHistory(true, role.hasFollowed(), role.hasBeenItsReplica());
   }
 
-  /** What was asked on a connection that is gone will not be answered. */
+  /** Assumes a role until the node reports one. */
+  void assume(Role assumed, long now) {
+    role = role.assumed(assumed, now);
+  }
+
+  void followsSince(long now) {
+    role = role.withFollowsSince(now);
+  }
+
+  public void reconfigure(NodeTask.Reconfiguration stage, long now) {
+    task = task.withReconfiguration(stage, now);
+  }
+
+  public void beingPromoted(boolean isChosen) {
+    task = task.withPromotion(isChosen, task.refusedPromotion());
+  }
+
+  public void refusedPromotion() {
+    task = task.withPromotion(task.beingPromoted(), true);
+  }
+
+  public void pointedAt(Optional<Endpoint> master) {
+    task = task.withPointedAt(master);
+  }
+
+  /** Requests on the previous connection will not be answered. */
   public void connectionRenewed() {
-    infoInFlight = false;
-    earlierInfos = 0;
+    infoPoll = new InfoPoll(Times.NEVER, 0);
+    guardPoll = new GuardPoll(Times.NEVER, guardPoll.fixedAt, false);
+    pointedAt(Optional.empty());
     hello.connectionRenewed();
-    guardInFlight = false;
-    guardReadAt = Times.NEVER;
-    pointedAt = Optional.empty();
     cutOff.connectionRenewed();
-    wantInfo();
   }
 
-  /** Forgets what was being done to the node; what it said stays. */
+  /** Drops the state that referred to the previous master. */
   void clearTasks() {
-    downSince = Times.NEVER;
-    lastDownAt = Times.NEVER;
-    restartedAt = Times.NEVER;
-    scriptKillSent = false;
-    reconfiguration = Reconfiguration.NONE;
-    reconfiguringSince = Times.NEVER;
+    info = info.afterSwitch();
+    health = health.afterSwitch();
+    role = role.withHistory(role.hasLed(), role.hasFollowed(), false);
+    task = NodeTask.NONE.withPointedAt(task.pointedAt());
     mending.over();
     comeback.over();
-    beingPromoted = false;
-    refusedPromotion = false;
-    hasBeenItsReplica = false;
-    keepsMore = false; // That was about a primary of before.
-    goodReplicas = -1;
     wantInfo();
     hello.want();
   }
 
-  /** All but the text of the last report, on which nothing depends. */
+  /** Archives everything but the INFO text, on which no decision depends. */
   void pass(Archive archive) {
+    info = archive.value(LastInfo.class, info);
+    health = archive.value(NodeHealth.class, health);
+    role = archive.value(ObservedRole.class, role);
+    task = archive.value(NodeTask.class, task);
+    infoPoll = archive.value(InfoPoll.class, infoPoll);
+    guardPoll = archive.value(GuardPoll.class, guardPoll);
+    writePause = archive.value(WritePause.class, writePause);
     link.pass(archive);
-    passJudgement(archive);
-    passRequests(archive);
-    passReport(archive);
-    passTasks(archive);
-  }
-
-  private void passJudgement(Archive archive) {
-    downSince = archive.number(downSince);
-    lastDownAt = archive.number(lastDownAt);
-    upSince = archive.number(upSince);
-    restartedAt = archive.number(restartedAt);
-    scriptKillSent = archive.flag(scriptKillSent);
-    fencedUntil = archive.number(fencedUntil);
-    fenceHeldSince = archive.number(fenceHeldSince);
-  }
-
-  private void passRequests(Archive archive) {
-    infoSentAt = archive.number(infoSentAt);
-    infoInFlight = archive.flag(infoInFlight);
     hello.pass(archive);
-    guardReadAt = archive.number(guardReadAt);
-    guardFixedAt = archive.number(guardFixedAt);
-    guardInFlight = archive.flag(guardInFlight);
-  }
-
-  private void passReport(Archive archive) {
-    runId = archive.value(String.class, runId);
-    reportedRole = archive.value(Role.class, reportedRole);
-    reportedRoleSince = archive.number(reportedRoleSince);
-    returnedInRole = archive.flag(returnedInRole);
-    infoAt = archive.number(infoAt);
-    history = archive.optional(History.class, history);
-    goodReplicas = archive.small(goodReplicas);
-    linkDownMillis = archive.number(linkDownMillis);
-    follows = archive.optional(Endpoint.class, follows);
-    followsSince = archive.number(followsSince);
-    replicationUp = archive.flag(replicationUp);
-    priority = archive.small(priority);
-    offset = archive.number(offset);
-    announced = archive.flag(announced);
-    refusesEmpty = archive.flag(refusesEmpty);
-    keepsMore = archive.flag(keepsMore);
-    rank = archive.optional(Rank.class, rank);
-    keepsMoreSince = archive.number(keepsMoreSince);
-    isIncomplete = archive.flag(isIncomplete);
-    isLoading = archive.flag(isLoading);
-    isInCluster = archive.flag(isInCluster);
-    keys = archive.value(OptionalLong.class, keys);
-    hasFollowed = archive.flag(hasFollowed);
-    hasBeenItsReplica = archive.flag(hasBeenItsReplica);
-    hasLed = archive.flag(hasLed);
-    lastLoadingAt = archive.number(lastLoadingAt);
     mending.pass(archive);
     recovery.pass(archive);
-    earlierInfos = archive.small(earlierInfos);
-    attached = archive.list(Endpoint.class, attached);
     cutOff.pass(archive);
     comeback.pass(archive);
-    refusedPromotion = archive.flag(refusedPromotion);
-    isLongUp = archive.flag(isLongUp);
-  }
-
-  private void passTasks(Archive archive) {
-    reconfiguration = archive.value(Reconfiguration.class, reconfiguration);
-    reconfiguringSince = archive.number(reconfiguringSince);
-    beingPromoted = archive.flag(beingPromoted);
-    pointedAt = archive.optional(Endpoint.class, pointedAt);
-  }
-
-  public void reconfigure(Reconfiguration stage, long now) {
-    reconfiguration = stage;
-    reconfiguringSince = now;
   }
 }

@@ -32,7 +32,7 @@ public final class Nodes {
    */
   boolean servesAnother(DataNode node) {
     Optional<Endpoint> leader =
-        node.reportedRole == Role.PRIMARY ? Optional.of(node.address) : node.follows;
+        node.role().reported() == Role.PRIMARY ? Optional.of(node.address) : node.info().follows();
     Endpoint own = node.primary.node().address;
     return leader.isPresent()
         && byLink.values().stream()

@@ -259,8 +259,8 @@ public final class WatchedPrimary extends Sleeper {
    * Nodes#servesAnother}. To mend its role would erase the stranger's data.
    */
   public boolean hasLostToAnother(DataNode replica) {
-    return !(replica.reportedRole == Role.REPLICA
-            && replica.follows.equals(Optional.of(node().address)))
+    return !(replica.role().reported() == Role.REPLICA
+            && replica.info().follows().equals(Optional.of(node().address)))
         && (ctx.names.isGone(replica.address) || registry.servesAnother(replica));
   }
 
@@ -359,7 +359,7 @@ public final class WatchedPrimary extends Sleeper {
     for (DataNode other : nodes()) {
       if (other.isAliasOf(reporting)) {
         Stream.of(reporting, other)
-            .filter(one -> one != node && !node.attached.contains(one.address))
+            .filter(one -> one != node && !node.info().attached().contains(one.address))
             .findFirst()
             .ifPresent(this::forgetDouble);
         return;
@@ -438,7 +438,7 @@ public final class WatchedPrimary extends Sleeper {
   public void moveTo(Endpoint to, Peer by) {
     moveTo(to);
     conductor = Optional.of(by.runId);
-    replicas.values().forEach(r -> r.followsSince = ctx.now);
+    replicas.values().forEach(r -> r.followsSince(ctx.now));
   }
 
   /** Whether a majority must agree to the failover although it was ordered. */

@@ -129,13 +129,16 @@ public final class DownDetection {
    * configuration names wrongly, and is given the time to hear of a newer one.
    */
   private static boolean actsAsReplica(Context ctx, DataNode node, long downAfter, Agenda agenda) {
-    if (node.reportedRole != Role.REPLICA) {
+    if (node.role().reported() != Role.REPLICA) {
       return false;
     }
     long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
-    long wait = node.hasLed ? ROLE_CONFIRMED_MILLIS : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
-    return agenda.due(ctx.now, node.reportedRoleSince + wait)
-        && node.infoAt > node.reportedRoleSince;
+    long wait =
+        node.role().hasLed()
+            ? ROLE_CONFIRMED_MILLIS
+            : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
+    return agenda.due(ctx.now, node.role().since() + wait)
+        && node.info().receivedAt() > node.role().since();
   }
 
   /**
@@ -152,30 +155,31 @@ public final class DownDetection {
     for (DataNode replica : primary.replicas()) {
       boolean reachable = !replica.isDown() && replica.link.view().connected();
       boolean follows =
-          replica.reportedRole == Role.REPLICA
-              && replica.follows.equals(Optional.of(primary.node().address));
+          replica.role().reported() == Role.REPLICA
+              && replica.info().follows().equals(Optional.of(primary.node().address));
       if (reachable && follows) {
-        if (!replica.refusesEmpty) {
+        if (!replica.info().refusesEmpty()) {
           return false;
         }
         refused = true;
       }
     }
     // A replica that was away may still tell of a refusal of long ago.
-    return refused && !(primary.node().isLongUp && primary.node().keys.orElse(0) > 0);
+    return refused
+        && !(primary.node().info().isLongUp() && primary.node().info().keys().orElse(0) > 0);
   }
 
   private static boolean keepsMoreThan(WatchedPrimary primary, DataNode replica) {
-    return replica.keepsMore
+    return replica.info().keepsMore()
         && !replica.isDown()
-        && replica.follows.equals(Optional.of(primary.node().address));
+        && replica.info().follows().equals(Optional.of(primary.node().address));
   }
 
   private static boolean restartTakesTooLong(
       Context ctx, DataNode node, PrimarySettings settings, Agenda agenda) {
     return settings.rebootDownAfterMillis() > 0
-        && node.restartedAt != Times.NEVER
-        && agenda.due(ctx.now, node.restartedAt + settings.rebootDownAfterMillis() + 1);
+        && node.health().restartedAt() != Times.NEVER
+        && agenda.due(ctx.now, node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
   }
 
   private static void judge(Context ctx, WatchedPrimary primary, Opinion opinion, Agenda agenda) {

@@ -23,10 +23,10 @@ final class Fence {
 
   /** A node that is to be a replica says that it is a primary. */
   static void raise(Context ctx, WatchedPrimary primary, DataNode node) {
-    boolean due = Times.passed(ctx.now, node.fencedUntil - PAUSE_MILLIS, PAUSE_MILLIS / 2);
+    boolean due = Times.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2);
     if (due && isOutdated(ctx, primary, node) && node.link.canSend(1)) {
-      boolean isFirst = node.fencedUntil == Times.NEVER;
-      node.fencedUntil = ctx.now + PAUSE_MILLIS;
+      boolean isFirst = node.pausedUntil() == Times.NEVER;
+      node.pauseUntil(ctx.now + PAUSE_MILLIS);
       boolean cuts = isFirst && comesFirst(ctx, primary); // Once, not by everybody.
       node.link.send(
           ctx, new Request.PauseWrites(PAUSE_MILLIS, cuts), primary.settings.renamedCommands());
@@ -42,9 +42,9 @@ final class Fence {
    * configuration is the newest.
    */
   private static boolean isOutdated(Context ctx, WatchedPrimary primary, DataNode node) {
-    if (!node.returnedInRole
-        || node.lastDownAt == Times.NEVER
-        || node.beingPromoted
+    if (!node.role().returnedInRole()
+        || node.health().lastDownAt() == Times.NEVER
+        || node.task().beingPromoted()
         || primary.isDown()
         || primary.activeFailover().isPresent()) {
       return false;
@@ -53,7 +53,7 @@ final class Fence {
         1
             + primary.opinions().stream()
                 .filter(o -> !o.isDown() && ctx.isVoter(o.peer.runId))
-                .filter(o -> o.heardAt > node.lastDownAt)
+                .filter(o -> o.heardAt > node.health().lastDownAt())
                 .filter(o -> o.configEpoch.equals(primary.configEpoch))
                 .count();
     return primary.voters() > 1 && confirming >= Ballot.majority(primary.voters());
@@ -68,8 +68,8 @@ final class Fence {
 
   /** It follows, or is the primary after all. */
   static void lower(Context ctx, WatchedPrimary primary, DataNode node) {
-    if (node.fencedUntil != Times.NEVER && node.link.canSend(1)) {
-      node.fencedUntil = Times.NEVER;
+    if (node.pausedUntil() != Times.NEVER && node.link.canSend(1)) {
+      node.pauseUntil(Times.NEVER);
       node.link.send(ctx, new Request.PauseWrites(0, false), primary.settings.renamedCommands());
     }
   }

@@ -27,13 +27,13 @@ public final class GuardKeeper {
     boolean applies =
         primary.settings.enforcedGuard().isOn()
             && primary.failover() == Failover.IDLE
-            && node.reportedRole == Role.PRIMARY;
-    if (!applies || node.guardInFlight || !node.link.canSend(1)) {
+            && node.role().reported() == Role.PRIMARY;
+    if (!applies || node.guardPoll().inFlight() || !node.link.canSend(1)) {
       return;
     }
-    if (node.guardReadAt == Times.NEVER || agenda.due(ctx.now, node.guardReadAt + PERIOD_MILLIS)) {
-      node.guardReadAt = ctx.now;
-      node.guardInFlight = true;
+    if (node.guardPoll().readAt() == Times.NEVER
+        || agenda.due(ctx.now, node.guardPoll().readAt() + PERIOD_MILLIS)) {
+      node.guardRequested(ctx.now);
       node.link.send(ctx, new Request.ReadGuard(), primary.settings.renamedCommands());
     }
   }
@@ -45,12 +45,12 @@ public final class GuardKeeper {
     if (!still || !wanted.isOn() || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }
-    if (node.guardFixedAt != Times.NEVER && ctx.now < node.guardFixedAt + PERIOD_MILLIS) {
+    if (node.guardPoll().fixedAt() != Times.NEVER
+        && ctx.now < node.guardPoll().fixedAt() + PERIOD_MILLIS) {
       return; // It did not take. Once more, but not at every answer.
     }
     node.link.send(ctx, new Request.SetGuard(wanted), primary.settings.renamedCommands());
-    node.guardFixedAt = ctx.now;
-    node.guardReadAt = Times.NEVER; // See at once whether it took.
+    node.guardFixed(ctx.now);
     String change =
         " min-replicas-to-write "
             + found.minReplicas()
@@ -70,14 +70,14 @@ public final class GuardKeeper {
   static void reported(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     Guard guard = primary.settings.enforcedGuard();
-    if (guard.isOn() && node.goodReplicas < 0) {
+    if (guard.isOn() && node.info().goodReplicas() < 0) {
       return;
     }
-    boolean unsatisfied = guard.isOn() && node.goodReplicas < guard.minReplicas();
+    boolean unsatisfied = guard.isOn() && node.info().goodReplicas() < guard.minReplicas();
     if (unsatisfied != primary.guardUnsatisfied) {
       primary.guardUnsatisfied = unsatisfied;
       String event = unsatisfied ? "+guard-unsatisfied" : "-guard-unsatisfied";
-      String figures = " good-replicas " + node.goodReplicas + "/" + guard.minReplicas();
+      String figures = " good-replicas " + node.info().goodReplicas() + "/" + guard.minReplicas();
       ctx.announce(Notices.primary(Level.WARNING, event, primary, figures));
     }
   }

@@ -41,7 +41,7 @@ public final class Reports {
   private Reports() {}
 
   public static void take(Context ctx, WatchedPrimary primary, DataNode node, NodeInfo info) {
-    takeIdentity(ctx, primary, node, info);
+    detectRestart(ctx, primary, node, info);
     if (node == primary.node()) {
       takeReplicas(ctx, primary, info);
     }
@@ -61,30 +61,22 @@ public final class Reports {
     primary.forgetAliasOf(node);
   }
 
-  private static void takeIdentity(
+  private static void detectRestart(
       Context ctx, WatchedPrimary primary, DataNode node, NodeInfo info) {
-    info.runId()
-        .filter(id -> !id.equals(node.runId))
-        .ifPresent(
-            id -> {
-              if (!node.runId.isEmpty()) {
-                ctx.announce(Notices.node(Level.NOTICE, "+reboot", primary, node));
-                node.restartedAt =
-                    primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER;
-                if (node == primary.node()) {
-                  node.comeback.begin(node, info);
-                }
-                if (node == primary.node()) {
-                  // They know whether it has come back with all its data.
-                  primary.replicas().forEach(DataNode::wantInfo);
-                } else {
-                  node.recovery.begin(ctx.now);
-                  primary.node().wantInfo();
-                }
-              }
-              node.runId = id;
-              node.refusedPromotion = false;
-            });
+    String known = node.info().runId();
+    if (known.isEmpty() || info.runId().orElse(known).equals(known)) {
+      return;
+    }
+    ctx.announce(Notices.node(Level.NOTICE, "+reboot", primary, node));
+    node.restartedAt(primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER);
+    if (node == primary.node()) {
+      node.comeback.begin(node, info);
+      // The replicas know whether it has come back with all its data.
+      primary.replicas().forEach(DataNode::wantInfo);
+    } else {
+      node.recovery.begin(ctx.now);
+      primary.node().wantInfo();
+    }
   }
 
   private static void takeReplicas(Context ctx, WatchedPrimary primary, NodeInfo info) {
@@ -107,26 +99,33 @@ public final class Reports {
     DataNode leading = primary.node();
     if (node == leading) {
       for (DataNode replica : primary.replicas()) {
-        if (replica.recovery.takeTarget(node.history, node.infoAskedAt())) {
+        if (replica.recovery.takeTarget(node.info().history(), node.infoAskedAt())) {
           replica.wantInfo();
         }
       }
     } else if (isSameStream(leading, node)) {
-      node.recovery.replicaReported(node.offset);
+      node.recovery.replicaReported(node.info().offset());
     }
   }
 
   private static boolean isSameStream(DataNode leading, DataNode node) {
-    return node.replicationUp
-        && leading.history.flatMap(l -> node.history.map(h -> h.id().equals(l.id()))).orElse(false);
+    return node.info().replicationUp()
+        && leading
+            .info()
+            .history()
+            .flatMap(l -> node.info().history().map(h -> h.id().equals(l.id())))
+            .orElse(false);
   }
 
   private static void takeRole(Context ctx, WatchedPrimary primary, DataNode node, Role role) {
-    node.hasLed |= node == primary.node() && role == Role.PRIMARY;
-    if (role == node.reportedRole) {
+    if (node == primary.node() && role == Role.PRIMARY) {
+      node.confirmedAsMaster();
+    }
+    if (role == node.role().reported()) {
       return;
     }
-    boolean returned = node.isDown() || !Times.passed(ctx.now, node.upSince, RETURNED_MILLIS);
+    boolean returned =
+        node.isDown() || !Times.passed(ctx.now, node.health().upSince(), RETURNED_MILLIS);
     node.changedRole(role, returned, ctx.now);
     Role assumed = node == primary.node() ? Role.PRIMARY : Role.REPLICA;
     String event = role == assumed ? "+role-change" : "-role-change";
@@ -139,7 +138,7 @@ public final class Reports {
       Fence.lower(ctx, primary, node);
       return;
     }
-    if (node.reportedRole == Role.PRIMARY) {
+    if (node.role().reported() == Role.PRIMARY) {
       if (primary.failover() instanceof AwaitingPromotion a && a.chosen() == node) {
         if (!node.isReportOutdated()) { // It may have been a primary before it was chosen.
           Promotion.confirmed(ctx, primary, a);
@@ -162,15 +161,15 @@ public final class Reports {
   /** A replica that claims to be a primary without our doing is made a replica again. */
   private static void demote(Context ctx, WatchedPrimary primary, DataNode node) {
     long usualWait = HELLOS_BEFORE_MENDING * ctx.tuning.of(Period.PUBLISH_PERIOD);
-    long claimedFor = ctx.now - node.reportedRoleSince;
+    long claimedFor = ctx.now - node.role().since();
     boolean stable = node.noDownFor(ctx.now, usualWait) && claimedFor > usualWait;
     boolean mayMend =
         primary.activeFailover().isEmpty()
-            && !node.beingPromoted
+            && !node.task().beingPromoted()
             && looksSane(ctx, primary)
             && !expectsSwitch(ctx, primary)
             && Affirmation.isConfirmedSince(
-                ctx, primary, node.reportedRoleSince + PROMOTION_WOULD_BE_KNOWN_MILLIS)
+                ctx, primary, node.role().since() + PROMOTION_WOULD_BE_KNOWN_MILLIS)
             && (stable || cameBackOutdated(primary, node))
             && isMyTurn(ctx, primary, node);
     if (mayMend && node.link.canSend(1)) {
@@ -187,14 +186,14 @@ public final class Reports {
    */
   private static boolean cameBackOutdated(WatchedPrimary primary, DataNode node) {
     int confirming = 1;
-    long since = node.reportedRoleSince + PROMOTION_WOULD_BE_KNOWN_MILLIS;
+    long since = node.role().since() + PROMOTION_WOULD_BE_KNOWN_MILLIS;
     for (Opinion opinion : primary.opinions()) {
       boolean fresh = opinion.heardAt != Times.NEVER && opinion.heardAt > since;
       if (fresh && opinion.configEpoch.equals(primary.configEpoch)) {
         confirming++;
       }
     }
-    return node.returnedInRole
+    return node.role().returnedInRole()
         && primary.voters() > 1
         && confirming >= Ballot.majority(primary.voters());
   }
@@ -205,7 +204,7 @@ public final class Reports {
    */
   private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
     Optional<Endpoint> wanted = Optional.of(primary.node().address);
-    if (node.follows.isEmpty() || node.follows.equals(wanted)) {
+    if (node.info().follows().isEmpty() || node.info().follows().equals(wanted)) {
       node.mending.over();
       return;
     }
@@ -213,7 +212,7 @@ public final class Reports {
     long fencedIn = node.cutOff.reported();
     boolean isLeftOver = fencedIn != 0 && fencedIn < primary.configEpoch.value();
     long wait = primary.isAbandoned() || isLeftOver ? Math.min(usualWait, TURN_MILLIS) : usualWait;
-    boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.followsSince > wait;
+    boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
     if (isOld && mayMend(ctx, primary, node) && !primary.hasLostToAnother(node)) {
       Repointing.point(ctx, primary, node, primary.node().address);
       node.mending.told(ctx.now);
@@ -224,7 +223,7 @@ public final class Reports {
   private static boolean mayMend(Context ctx, WatchedPrimary primary, DataNode node) {
     return primary.activeFailover().isEmpty()
         && looksSane(ctx, primary)
-        && Affirmation.isConfirmedSince(ctx, primary, node.followsSince)
+        && Affirmation.isConfirmedSince(ctx, primary, node.role().followsSince())
         && isMyTurn(ctx, primary, node)
         && node.link.canSend(1);
   }
@@ -239,8 +238,8 @@ public final class Reports {
             .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
             .count();
     long needed = node.mending.neededSince(ctx.now);
-    long from = Math.max(needed, node.lastLoadingAt) + before * TURN_MILLIS;
-    return !node.isLoading && ctx.now >= from && node.mending.isDue(ctx.now);
+    long from = Math.max(needed, node.info().lastLoadingAt()) + before * TURN_MILLIS;
+    return !node.info().isLoading() && ctx.now >= from && node.mending.isDue(ctx.now);
   }
 
   /**
@@ -255,7 +254,7 @@ public final class Reports {
 
   private static boolean looksSane(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    return node.reportedRole == Role.PRIMARY
+    return node.role().reported() == Role.PRIMARY
         && !primary.isDown()
         && !primary.isObjectivelyDown()
         && node.hasInfoSince(ctx.now, INFOS_WHILE_SANE * ctx.tuning.of(Period.INFO_PERIOD));

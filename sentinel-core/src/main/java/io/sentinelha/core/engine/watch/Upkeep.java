@@ -78,7 +78,7 @@ public final class Upkeep {
           agenda);
       // The report goes first: a ping is answered at any time, a report may decide something.
       node.askInfo(ctx, infoPeriod(primary, node), settings, agenda);
-      boolean takesNone = Handover.silences(primary, node) || node.fencedUntil > ctx.now;
+      boolean takesNone = Handover.silences(primary, node) || node.pausedUntil() > ctx.now;
       if (!isQuiet && !takesNone) {
         hello.ifPresent(h -> sayHello(node, h, pingPeriod, agenda));
       }
@@ -130,13 +130,14 @@ public final class Upkeep {
       if (wasToldNow) {
         return INFO_RECONFIGURING_MILLIS; // Who has not heard of the switch may undo it.
       }
-      boolean urgent = primary.settings.enforcedGuard().isOn() || node.reportedRole == Role.REPLICA;
+      boolean urgent =
+          primary.settings.enforcedGuard().isOn() || node.role().reported() == Role.REPLICA;
       return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;
     }
     if (primary.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
       return INFO_PROMOTING_MILLIS;
     }
-    if (node.reconfiguration.isUnderWay() || node.fencedUntil > ctx.now) {
+    if (node.task().reconfiguration().isUnderWay() || node.pausedUntil() > ctx.now) {
       return INFO_RECONFIGURING_MILLIS;
     }
     if (primary.failover() instanceof Failover.Selecting) {
@@ -145,10 +146,10 @@ public final class Upkeep {
     boolean urgent =
         primary.isDown()
             || primary.activeFailover().isPresent()
-            || node.linkDownMillis != 0
+            || node.info().linkDownMillis() != 0
             || !node.recovery.isOver()
-            || (node.infoAt != Times.NEVER && !node.replicationUp)
-            || node.reportedRole == Role.PRIMARY;
+            || (node.info().receivedAt() != Times.NEVER && !node.info().replicationUp())
+            || node.role().reported() == Role.PRIMARY;
     return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;
   }
 }

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.account.Chronicle;
 import io.sentinelha.core.engine.context.Context;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -46,19 +48,77 @@ final class VerdictsTest {
     return directory.add(Subject.state(1_000).primaries().get(0));
   }
 
-  private DataNode replica(Consumer<DataNode> change) {
+  private DataNode replica(Consumer<Replica> change) {
     Endpoint address = new Endpoint("10.0.0." + (2 + primary.replicas().size()), 6379);
     primary.addReplica(address);
     DataNode node = primary.replica(address).orElseThrow();
     node.link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
-    node.infoAt = NOW - 20;
-    node.offset = 800;
-    node.runId = "run-" + replicas.size();
-    node.history = Optional.of(new History(STREAM.id(), "", 800, -1));
-    node.follows = Optional.of(Subject.PRIMARY);
-    change.accept(node);
+    Replica replica = new Replica(node, "run-" + replicas.size());
+    change.accept(replica);
+    replica.report();
     replicas.add(node);
     return node;
+  }
+
+  /** What a replica reports; each test changes the fields that it is about. */
+  private static final class Replica {
+    final DataNode node;
+    String runId;
+    long downSince = Times.NEVER;
+    long infoAt = NOW - 20;
+    Role reportedRole = Role.REPLICA;
+    Optional<History> history = Optional.of(new History(STREAM.id(), "", 800, -1));
+    Optional<Endpoint> follows = Optional.of(Subject.PRIMARY);
+    OptionalLong keys = OptionalLong.empty();
+    long offset = 800;
+    long linkDownMillis;
+    int priority = 100;
+    boolean hasFollowed;
+    boolean keepsMore;
+    boolean isLoading;
+    boolean isInCluster;
+    boolean isIncomplete;
+
+    Replica(DataNode node, String runId) {
+      this.node = node;
+      this.runId = runId;
+    }
+
+    void report() {
+      node.reported(info(hasFollowed), infoAt);
+      node.reported(info(false), infoAt);
+      node.changedRole(reportedRole, false, NOW);
+      if (downSince != Times.NEVER) {
+        node.wentDown(downSince);
+      }
+    }
+
+    private NodeInfo info(boolean linkUp) {
+      return new NodeInfo(
+          Optional.of(runId),
+          Optional.empty(),
+          List.of(),
+          linkDownMillis / 1_000,
+          follows,
+          Optional.of(linkUp),
+          OptionalInt.of(priority),
+          OptionalLong.of(offset),
+          Optional.empty(),
+          false,
+          history,
+          OptionalInt.empty(),
+          "",
+          isIncomplete,
+          keepsMore,
+          isLoading,
+          isInCluster,
+          keys,
+          false,
+          false,
+          0,
+          false,
+          Optional.empty());
+    }
   }
 
   private List<Verdict> verdicts() {
@@ -79,7 +139,7 @@ final class VerdictsTest {
     return ReplicaSelection.choose(replicas, circumstances).verdicts();
   }
 
-  private String reason(Consumer<DataNode> change) {
+  private String reason(Consumer<Replica> change) {
     replicas.clear();
     replica(change);
     Verdict only = verdicts().get(0);
@@ -92,9 +152,9 @@ final class VerdictsTest {
     Set<Exclusion> told = EnumSet.noneOf(Exclusion.class);
     assertThat(reason(r -> r.downSince = NOW - 1_500))
         .isEqualTo(text(told, Exclusion.DOWN) + ", for 1500 ms");
-    assertThat(reason(r -> r.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
+    assertThat(reason(r -> r.node.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
         .isEqualTo(text(told, Exclusion.DISCONNECTED) + ", last valid answer 0 ms ago");
-    assertThat(reason(r -> r.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
+    assertThat(reason(r -> r.node.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
         .isEqualTo(text(told, Exclusion.SILENT) + ": 5001 ms, 5000 allowed");
     assertThat(reason(r -> r.priority = 0)).isEqualTo(text(told, Exclusion.PRIORITY_ZERO));
     assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, Exclusion.LOADING));
@@ -126,7 +186,8 @@ final class VerdictsTest {
             text(told, Exclusion.OLDER_DATA)
                 + ": offset 800; the master had 900 and has been silent for 2000 ms");
     primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
-    assertThat(reason(r -> primary.node().runId = r.runId)).isEqualTo(text(told, Exclusion.ALIAS));
+    assertThat(reason(r -> primary.node().reported(NodeInfo.parse("run_id:" + r.runId), NOW)))
+        .isEqualTo(text(told, Exclusion.ALIAS));
     assertThat(told).containsExactlyInAnyOrder(Exclusion.values());
   }
 
@@ -147,7 +208,7 @@ final class VerdictsTest {
 
   @Test
   void onlyALinkToThisPrimaryVouchesForDataOfAnotherStream() {
-    Consumer<DataNode> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
+    Consumer<Replica> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
     assertThat(
             reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
         .startsWith(Exclusion.OLDER_DATA.text());
@@ -162,7 +223,7 @@ final class VerdictsTest {
   @Test
   void whoForgotWhoseDataItHasIsTheLastResort() {
     primaryGone = true;
-    Consumer<DataNode> forgetful =
+    Consumer<Replica> forgetful =
         r -> {
           r.linkDownMillis = -1_000;
           r.history = Optional.of(new History("feedbeef99", "", 0, -1));

@@ -275,36 +275,36 @@ record Mutation(
               "lineage forgotten",
               "a replica that is fit goes before one of doubtful data",
               "failover.ReplicaSelection",
-              "plain = c.lineage.flatMap(l -> replica.history.map(l::kinshipOf));",
+              "plain = c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));",
               "plain = Optional.empty();"),
           engine(
               "never synchronised replica eligible",
               "foreign data that was never synchronised is not promoted",
               "failover.ReplicaSelection",
               "if (foreign && wasNeverSynced(replica) && !mayHaveForgotten(replica)) {",
-              "if (replica.priority < 0) {"),
+              "if (replica.info().priority() < 0) {"),
           engine(
               "priority 0 eligible",
               "a replica of priority 0 is not promoted",
               "failover.ReplicaSelection",
-              "if (replica.priority == 0) {",
-              "if (replica.priority < 0) {"),
+              "if (replica.info().priority() == 0) {",
+              "if (replica.info().priority() < 0) {"),
           engine(
               "priority reversed",
               "among equal data the smaller priority is promoted",
               "failover.ReplicaSelection",
-              "Comparator.comparingInt(replica -> replica.priority);",
-              "Comparator.comparingInt(replica -> -replica.priority);"),
+              "Comparator.comparingInt(replica -> replica.info().priority());",
+              "Comparator.comparingInt(replica -> -replica.info().priority());"),
           engine(
               "smallest offset wins",
               "among equal priorities the greater offset is promoted",
               "failover.ReplicaSelection",
-              "Comparator.<DataNode>comparingLong(replica -> replica.offset).reversed();",
-              "Comparator.<DataNode>comparingLong(replica -> replica.offset);"),
+              "Comparator.<DataNode>comparingLong(replica -> replica.info().offset()).reversed();",
+              "Comparator.<DataNode>comparingLong(replica -> replica.info().offset());"),
           engine(
               "former primary left alone",
               "who comes back as a primary is made a replica",
               "watch.Reports",
               "&& (stable || cameBackOutdated(primary, node))\n",
-              "&& node.runId.isEmpty()\n"));
+              "&& node.info().runId().isEmpty()\n"));
 }

@@ -1,0 +1,141 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Rank;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Times;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A node's last INFO reply. Where the reply omits a field, an earlier value may remain: a promoted
+ * replica keeps its priority and the master that it replicated from.
+ *
+ * @param goodReplicas -1 if not reported
+ * @param attached the replicas that are connected to the node
+ * @param refusesEmpty the replica keeps its data because its master restarted empty
+ * @param keepsMore the replica keeps its data because its master restarted with less
+ * @param isIncomplete the replica had to skip a command of its master
+ * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
+ * @param keys in all databases
+ */
+public record LastInfo(
+    long receivedAt,
+    String runId,
+    Optional<History> history,
+    Optional<Rank> rank,
+    int goodReplicas,
+    List<Endpoint> attached,
+    Optional<Endpoint> follows,
+    boolean replicationUp,
+    long linkDownMillis,
+    int priority,
+    long offset,
+    boolean announced,
+    boolean refusesEmpty,
+    boolean keepsMore,
+    long keepsMoreSince,
+    boolean isIncomplete,
+    boolean isLoading,
+    long lastLoadingAt,
+    boolean isLongUp,
+    boolean isInCluster,
+    OptionalLong keys) {
+
+  private static final int DEFAULT_PRIORITY = 100;
+
+  static final LastInfo NONE =
+      new LastInfo(
+          Times.NEVER,
+          "",
+          Optional.empty(),
+          Optional.empty(),
+          -1,
+          List.of(),
+          Optional.empty(),
+          false,
+          0,
+          DEFAULT_PRIORITY,
+          0,
+          true,
+          false,
+          false,
+          Times.NEVER,
+          false,
+          false,
+          Times.NEVER,
+          false,
+          false,
+          OptionalLong.empty());
+
+  LastInfo updatedBy(NodeInfo reply, WatchedPrimary group, long now) {
+    Optional<Endpoint> master = reply.primary().map(group::known).or(() -> follows);
+    boolean isMaster = reply.role().equals(Optional.of(Role.PRIMARY));
+    long replicaOffset = reply.replicaOffset().orElse(offset);
+    // A promoted replica no longer reports its refusal, which holds as long as it has data.
+    boolean stillKeepsMore =
+        keepsMore
+            && isMaster
+            && master.equals(Optional.of(group.node().address))
+            && reply.keys().orElse(0) > 0;
+    return new LastInfo(
+        now,
+        reply.runId().orElse(runId),
+        reply.history().or(() -> history),
+        reply.rank(),
+        reply.goodReplicas().orElse(-1),
+        reply.replicas().stream().map(group::known).toList(),
+        master,
+        reply.linkUp().orElse(replicationUp),
+        reply.linkDownSeconds() * 1_000,
+        reply.priority().orElse(priority),
+        isMaster ? reply.history().map(History::offset).orElse(replicaOffset) : replicaOffset,
+        reply.announced().orElse(announced),
+        reply.refusesEmpty(),
+        reply.keepsMore() || stillKeepsMore,
+        reply.keepsMore() && !keepsMore ? now : keepsMoreSince,
+        reply.isIncomplete(),
+        reply.isLoading(),
+        reply.isLoading() ? now : lastLoadingAt,
+        reply.isLongUp(),
+        reply.isInCluster(),
+        reply.keys().isPresent() ? reply.keys() : keys);
+  }
+
+  LastInfo withOffset(long reached) {
+    return with(goodReplicas, reached, keepsMore);
+  }
+
+  /** Drops the fields that referred to the previous master. */
+  LastInfo afterSwitch() {
+    return with(-1, offset, false);
+  }
+
+  private LastInfo with(int goodReplicas, long offset, boolean keepsMore) {
+    return new LastInfo(
+        receivedAt,
+        runId,
+        history,
+        rank,
+        goodReplicas,
+        attached,
+        follows,
+        replicationUp,
+        linkDownMillis,
+        priority,
+        offset,
+        announced,
+        refusesEmpty,
+        keepsMore,
+        keepsMoreSince,
+        isIncomplete,
+        isLoading,
+        lastLoadingAt,
+        isLongUp,
+        isInCluster,
+        keys);
+  }
+}

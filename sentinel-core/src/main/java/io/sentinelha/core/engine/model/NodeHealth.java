@@ -1,0 +1,36 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.context.Times;
+
+/**
+ * This supervisor's failure detection for one node. Each moment may be {@link Times#NEVER}.
+ *
+ * @param downSince since when the node is subjectively down
+ * @param restartedAt when a restart was detected, until the node replies to a PING
+ */
+public record NodeHealth(
+    long downSince, long lastDownAt, long upSince, long restartedAt, boolean scriptKillSent) {
+
+  static final NodeHealth UNKNOWN =
+      new NodeHealth(Times.NEVER, Times.NEVER, Times.NEVER, Times.NEVER, false);
+
+  NodeHealth down(long now) {
+    return new NodeHealth(now, now, upSince, restartedAt, scriptKillSent);
+  }
+
+  NodeHealth up(long now) {
+    return new NodeHealth(Times.NEVER, lastDownAt, now, restartedAt, false);
+  }
+
+  NodeHealth withRestartedAt(long at) {
+    return new NodeHealth(downSince, lastDownAt, upSince, at, scriptKillSent);
+  }
+
+  NodeHealth withScriptKillSent() {
+    return new NodeHealth(downSince, lastDownAt, upSince, restartedAt, true);
+  }
+
+  NodeHealth afterSwitch() {
+    return new NodeHealth(Times.NEVER, Times.NEVER, upSince, Times.NEVER, false);
+  }
+}

@@ -1,0 +1,50 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.context.Times;
+import java.util.Optional;
+
+/**
+ * The role change that this supervisor is making on a node.
+ *
+ * @param since when {@code reconfiguration} last changed
+ * @param refusedPromotion the node rejected a promotion since its start and the last switch
+ * @param pointedAt the target of the last REPLICAOF, while it may be retried without a transaction
+ */
+public record NodeTask(
+    Reconfiguration reconfiguration,
+    long since,
+    boolean beingPromoted,
+    boolean refusedPromotion,
+    Optional<Endpoint> pointedAt) {
+
+  static final NodeTask NONE =
+      new NodeTask(Reconfiguration.NONE, Times.NEVER, false, false, Optional.empty());
+
+  /** A replica's progress toward a new master. */
+  public enum Reconfiguration {
+    NONE,
+    /** REPLICAOF was sent. */
+    SENT,
+    /** The replica names the new master. */
+    IN_PROGRESS,
+    /** The replica is connected to it. */
+    DONE;
+
+    public boolean isUnderWay() {
+      return this == SENT || this == IN_PROGRESS;
+    }
+  }
+
+  NodeTask withReconfiguration(Reconfiguration stage, long now) {
+    return new NodeTask(stage, now, beingPromoted, refusedPromotion, pointedAt);
+  }
+
+  NodeTask withPromotion(boolean isChosen, boolean refused) {
+    return new NodeTask(reconfiguration, since, isChosen, refused, pointedAt);
+  }
+
+  NodeTask withPointedAt(Optional<Endpoint> master) {
+    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, master);
+  }
+}

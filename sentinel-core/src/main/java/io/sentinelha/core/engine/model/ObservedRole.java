@@ -1,0 +1,41 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Role;
+
+/**
+ * The role that a node reports, or is assumed to have until it reports one.
+ *
+ * @param returnedInRole the node had this role in its first reply after being down
+ * @param followsSince when the node's role or its master last changed
+ * @param hasLed the node has reported the master role since it became the group's master
+ * @param hasFollowed the node was seen connected to the group's master, even if before a restart
+ * @param hasBeenItsReplica the node has named the current master since the last switch
+ */
+public record ObservedRole(
+    Role reported,
+    long since,
+    boolean returnedInRole,
+    long followsSince,
+    boolean hasLed,
+    boolean hasFollowed,
+    boolean hasBeenItsReplica) {
+
+  ObservedRole assumed(Role role, long now) {
+    return new ObservedRole(role, now, false, now, false, hasFollowed, hasBeenItsReplica);
+  }
+
+  ObservedRole changed(Role role, boolean returned, long now) {
+    return new ObservedRole(
+        role, now, returned, followsSince, hasLed, hasFollowed, hasBeenItsReplica);
+  }
+
+  ObservedRole withFollowsSince(long now) {
+    return new ObservedRole(
+        reported, since, returnedInRole, now, hasLed, hasFollowed, hasBeenItsReplica);
+  }
+
+  ObservedRole withHistory(boolean led, boolean followed, boolean wasReplica) {
+    return new ObservedRole(
+        reported, since, returnedInRole, followsSince, led, followed, wasReplica);
+  }
+}
