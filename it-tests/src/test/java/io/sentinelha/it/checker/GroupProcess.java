@@ -31,6 +31,7 @@ final class GroupProcess {
   private volatile @Nullable ServerProcess process;
 
   private boolean paused;
+  private boolean closed;
 
   GroupProcess(
       Network network,
@@ -86,7 +87,10 @@ final class GroupProcess {
   }
 
   /** Starts it unless it is running, without waiting for it. */
-  void start() throws IOException {
+  synchronized void start() throws IOException {
+    if (closed) {
+      throw new IllegalStateException("the run was interrupted");
+    }
     if (process == null) {
       List<String> command =
           isServer
@@ -164,7 +168,9 @@ final class GroupProcess {
     start();
   }
 
-  void close() {
+  /** Kills it for good. A shutdown hook calls this while the fault schedule is still running. */
+  synchronized void close() {
+    closed = true;
     ServerProcess running = process;
     if (running != null) {
       running.close();
