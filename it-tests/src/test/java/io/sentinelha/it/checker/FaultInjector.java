@@ -43,7 +43,7 @@ final class FaultInjector implements AutoCloseable {
     return run.spec().downAfter().plus(FAILOVER_ALLOWANCE);
   }
 
-  /** Random rounds until the time is up. */
+  /** Compound and simple rounds in turns, until the time is up. */
   static FaultSchedule randomSchedule(long seed, Duration length) {
     return run -> {
       Random random = new Random(seed);
@@ -51,7 +51,8 @@ final class FaultInjector implements AutoCloseable {
       try (FaultInjector injector = new FaultInjector(run, failoverWait(run))) {
         for (int number = 1; run.now() < end; number++) {
           run.report("round " + number);
-          injector.execute(FaultRound.draw(random));
+          injector.execute(
+              number % 2 == 0 ? FaultRound.drawSimple(random) : FaultRound.drawCompound(random));
         }
       }
     };

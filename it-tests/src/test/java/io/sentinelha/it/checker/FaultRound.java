@@ -84,6 +84,12 @@ record FaultRound(
           FaultAction.BLOCK_OUTGOING_CONNECTIONS,
           FaultAction.PARTITION_FROM_SUPERVISORS,
           FaultAction.PARTITION_FROM_SERVERS);
+  private static final List<FaultAction> SIMPLE_ACTIONS =
+      List.of(
+          FaultAction.PAUSE,
+          FaultAction.ISOLATE,
+          FaultAction.BLOCK_INCOMING_CONNECTIONS,
+          FaultAction.SWITCHOVER);
   private static final List<FaultTarget> LAG_TARGETS =
       List.of(FaultTarget.REPLICA, FaultTarget.REPLICA_AND_SUPERVISOR, FaultTarget.SUPERVISOR);
   private static final List<FaultTarget> SINGLE_FAILURES =
@@ -100,15 +106,27 @@ record FaultRound(
           FaultTarget.PUBLISHER_AND_MASTER,
           FaultTarget.REPLICA);
 
-  static FaultRound draw(Random random) {
+  /** One fault that replaces the master within seconds, and restarts no JVM. */
+  static FaultRound drawSimple(Random random) {
+    return new FaultRound(
+        Optional.empty(),
+        new InjectedFault(pick(random, SIMPLE_ACTIONS), FaultTarget.MASTER),
+        List.of(),
+        Duration.ofMillis(random.nextInt(500)),
+        percent(random, 70),
+        random.nextInt(Integer.MAX_VALUE));
+  }
+
+  /** Any combination of faults. About half of these rounds end without a promotion. */
+  static FaultRound drawCompound(Random random) {
     Optional<InjectedFault> lag =
         percent(random, 15) ? Optional.of(drawFault(random, LAG_TARGETS)) : Optional.empty();
     InjectedFault trigger =
-        percent(random, 25)
+        percent(random, 20)
             ? new InjectedFault(FaultAction.SWITCHOVER, FaultTarget.SUPERVISOR)
             : drawFault(random, percent(random, 12) ? MULTIPLE_FAILURES : SINGLE_FAILURES);
     List<AimedFault> aimed = new ArrayList<>();
-    while (aimed.size() < 3 && percent(random, aimed.isEmpty() ? 55 : 30)) {
+    while (aimed.size() < 3 && percent(random, aimed.isEmpty() ? 75 : 30)) {
       aimed.add(
           new AimedFault(
               pick(random, FailoverEventFeed.CHANNELS),
