@@ -1,9 +1,9 @@
 package io.sentinelha.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sentinelha.cli.base.Refusal;
-import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.recorder.Replay;
 import io.sentinelha.core.recorder.ReplayReport;
 import java.io.IOException;
@@ -32,20 +32,24 @@ import picocli.CommandLine.Spec;
       "Replays what a supervisor recorded with 'run --record FOLDER': every event that it announced,"
           + " with its time (UTC), and whether the replay did the same at every step.",
       "",
+      "A recording of another version is not replayed, but listed: its recorded events or, if it"
+          + " has none, its inputs.",
+      "",
       "Reads only. The supervisor may be running."
     },
     optionListHeading = "%nOptions:%n",
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:every step had the effects that it had then",
-      "1:one had not, or something could not be read; it is named",
+      "0:everything was read, and every replayed step had its recorded effects",
+      "1:a step had other effects, or something could not be read; it is named",
       "2:wrong usage of the command line"
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  sentinel replay /var/lib/sentinel-ha/recording",
-      "  sentinel replay recording --from 12 --json"
+      "  sentinel replay recording --from 12 --json",
+      "  sentinel replay --inputs recording"
     })
 final class ReplayCommand implements Callable<Integer> {
 
@@ -64,6 +68,13 @@ final class ReplayCommand implements Callable<Integer> {
       description = "Begin with this segment, named by its file or by its number.")
   private Optional<String> from = Optional.empty();
 
+  @Option(
+      names = "--inputs",
+      description =
+          "Do not replay; list every recorded input and event, one per line. Reads recordings of"
+              + " every released version.")
+  private boolean inputs;
+
   @Option(names = "--json", description = "One JSON object a line; the last one is the summary.")
   private boolean json;
 
@@ -72,7 +83,10 @@ final class ReplayCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     Paper paper = json ? new JsonPaper(out) : new TextPaper(out, spec.commandLine().getErr());
     try {
-      ReplayReport report = Replay.run(folder, from, Version.text(), paper);
+      ReplayReport report =
+          inputs
+              ? Replay.list(folder, from, paper)
+              : Replay.run(folder, from, Version.text(), paper);
       paper.sum(report);
       return report.isFaithful() ? 0 : Refusal.FAILED;
     } catch (IOException e) {
@@ -92,8 +106,18 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     @Override
-    public void onNotice(Instant when, Notice notice) {
-      out.println(TIME.format(when) + " " + notice.event() + " " + notice.details());
+    public void onAnnouncement(Instant when, String event, String details) {
+      out.println(TIME.format(when) + " " + event + " " + details);
+    }
+
+    /** Values are JSON, so a line break in a text cannot break the line. */
+    @Override
+    public void onInput(Instant when, String name, JsonNode fields) {
+      StringBuilder line = new StringBuilder(TIME.format(when)).append(" < ").append(name);
+      for (Map.Entry<String, JsonNode> field : fields.properties()) {
+        line.append(' ').append(field.getKey()).append('=').append(field.getValue());
+      }
+      out.println(line);
     }
 
     @Override
@@ -111,17 +135,23 @@ final class ReplayCommand implements Callable<Integer> {
       if (report.dropped() > 0) {
         out.println(report.dropped() + " events were not recorded");
       }
-      if (report.difference().isPresent()) {
-        out.println("NOT the same as then");
-      } else {
-        out.println(
-            report.isFaithful()
-                ? "the same as then"
-                : "no step differed, but a part could not be read");
-      }
+      out.println(verdict(report));
       out.flush();
       report.problems().forEach(problem -> err.println("error: " + problem));
       report.difference().ifPresent(d -> err.println("first difference: " + d));
+    }
+
+    private static String verdict(ReplayReport report) {
+      if (report.difference().isPresent()) {
+        return "NOT the same as then";
+      } else if (!report.isFaithful()) {
+        return "no step differed, but a part could not be read";
+      } else if (report.listed() == 0) {
+        return "the same as then";
+      }
+      return report.listed() == report.segments()
+          ? "listed, not replayed"
+          : "no step differed, but " + report.listed() + " segments were listed, not replayed";
     }
   }
 
@@ -140,11 +170,20 @@ final class ReplayCommand implements Callable<Integer> {
     }
 
     @Override
-    public void onNotice(Instant when, Notice notice) {
+    public void onAnnouncement(Instant when, String event, String details) {
       Map<String, Object> line = new LinkedHashMap<>();
       line.put("time", TIME.format(when));
-      line.put("event", notice.event());
-      line.put("details", notice.details());
+      line.put("event", event);
+      line.put("details", details);
+      print(line);
+    }
+
+    @Override
+    public void onInput(Instant when, String name, JsonNode fields) {
+      Map<String, Object> line = new LinkedHashMap<>();
+      line.put("time", TIME.format(when));
+      line.put("input", name);
+      line.put("fields", fields);
       print(line);
     }
 
@@ -153,6 +192,7 @@ final class ReplayCommand implements Callable<Integer> {
       Map<String, Object> line = new LinkedHashMap<>();
       line.put("same", report.isFaithful());
       line.put("segments", report.segments());
+      line.put("segments_not_replayed", report.listed());
       line.put("events", report.events());
       line.put("announced", report.announced());
       line.put("steps_compared", report.compared());

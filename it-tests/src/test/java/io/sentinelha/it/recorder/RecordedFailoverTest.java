@@ -116,6 +116,10 @@ final class RecordedFailoverTest {
         List<String> again = events(replay(i).out().stream());
         assertThat(again).isEqualTo(events(group.supervisors().get(i).output().lines()));
         assertThat(again).satisfies(RecordedFailoverTest::tellsOfTheFailover);
+        Cli.Outcome listed = Cli.run(folder, "replay", "--inputs", recording(i).toString());
+        assertThat(listed.status()).isZero();
+        assertThat(events(listed.out().stream())).isEqualTo(again);
+        assertThat(listed.out()).anyMatch(line -> line.contains(" < PingAnswered link="));
       }
     }
     assertNoPasswordWasRecorded();

@@ -27,8 +27,8 @@ final class Containers {
     }
 
     @Override
-    public String text() {
-      return inner.text() + "?";
+    public String describe(Map<String, String> definitions) {
+      return "optional/" + inner.describe(definitions);
     }
   }
 
@@ -52,8 +52,8 @@ final class Containers {
     }
 
     @Override
-    public String text() {
-      return "list " + inner.text();
+    public String describe(Map<String, String> definitions) {
+      return "list/" + inner.describe(definitions);
     }
   }
 
@@ -83,8 +83,8 @@ final class Containers {
     }
 
     @Override
-    public String text() {
-      return "map " + key.text() + "=" + value.text();
+    public String describe(Map<String, String> definitions) {
+      return "map/" + key.describe(definitions) + "/" + value.describe(definitions);
     }
   }
 }

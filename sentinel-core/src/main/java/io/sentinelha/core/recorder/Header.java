@@ -1,5 +1,7 @@
 package io.sentinelha.core.recorder;
 
+import java.time.Instant;
+
 /**
  * What stands at the beginning of a segment.
  *
@@ -8,7 +10,8 @@ package io.sentinelha.core.recorder;
  * @param ordinal how many events the engine had taken in that life before this segment
  * @param dropped how many of them, right before this segment, were not recorded
  * @param version of the software that recorded
- * @param fingerprint of the shapes of its events
+ * @param fingerprint in format 3 the {@link EngineChecksum}; before, a checksum of the types of
+ *     events
  * @param wallMillis the time of day, in milliseconds since 1970, at ...
  * @param monotonicMillis ... this moment of the engine's clock
  * @param seed of the engine's chance
@@ -27,6 +30,11 @@ record Header(
   /** Whether this segment was begun right after another one. */
   boolean follows(Header other) {
     return life == other.life && index == other.index + 1;
+  }
+
+  /** The time of day at a moment of the engine's clock. */
+  Instant timeOf(long now) {
+    return Instant.ofEpochMilli(wallMillis + now - monotonicMillis);
   }
 
   void write(Output out) {

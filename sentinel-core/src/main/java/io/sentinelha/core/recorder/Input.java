@@ -25,6 +25,12 @@ final class Input {
     end = to;
   }
 
+  /** See {@link Output#forget}. */
+  void forget() {
+    known.clear();
+    shared.clear();
+  }
+
   int remaining() {
     return end - at;
   }

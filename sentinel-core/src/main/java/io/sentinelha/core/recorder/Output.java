@@ -40,7 +40,7 @@ class Output {
     return references;
   }
 
-  /** Begins a segment: nothing is known. */
+  /** Empties the tables of texts and shared objects, so that what follows can be read alone. */
   void forget() {
     known.clear();
     shared.clear();

@@ -1,7 +1,7 @@
 package io.sentinelha.core.recorder;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -12,7 +12,10 @@ import java.util.function.Function;
 final class PlainShapes {
 
   private record Plain(
-      List<Class<?>> types, BiConsumer<Output, Object> writer, Function<Input, Object> reader)
+      String notation,
+      List<Class<?>> types,
+      BiConsumer<Output, Object> writer,
+      Function<Input, Object> reader)
       implements Shape {
 
     @Override
@@ -26,31 +29,37 @@ final class PlainShapes {
     }
 
     @Override
-    public String text() {
-      return types.get(0).getSimpleName().toLowerCase(Locale.ROOT);
+    public String describe(Map<String, String> definitions) {
+      return notation;
     }
   }
 
   private static final List<Plain> ALL =
       List.of(
           new Plain(
+              "number",
               List.of(long.class, Long.class),
               (out, value) -> out.number((Long) value),
               Input::number),
           new Plain(
+              "number",
               List.of(int.class, Integer.class),
               (out, value) -> out.number((Integer) value),
               in -> toInt(in.number())),
           new Plain(
+              "flag",
               List.of(boolean.class, Boolean.class),
               (out, value) -> out.octet((Boolean) value ? 1 : 0),
               in -> in.index(2) == 1),
-          new Plain(List.of(String.class), (out, value) -> out.text((String) value), Input::text),
           new Plain(
+              "text", List.of(String.class), (out, value) -> out.text((String) value), Input::text),
+          new Plain(
+              "optional/number",
               List.of(OptionalLong.class),
               (out, value) -> write(out, (OptionalLong) value),
               PlainShapes::optionalLong),
           new Plain(
+              "optional/number",
               List.of(OptionalInt.class),
               (out, value) -> write(out, widen((OptionalInt) value)),
               in -> narrow(optionalLong(in))));
@@ -85,7 +94,7 @@ final class PlainShapes {
     return value.isPresent() ? OptionalInt.of(toInt(value.getAsLong())) : OptionalInt.empty();
   }
 
-  /** A constant of an enum, by its place among those that the form of the recording has. */
+  /** A constant of an enum, by its ordinal. */
   record OfEnum(Class<?> type, List<Object> constants) implements Shape {
     @Override
     public void write(Output out, Object value) {
@@ -98,8 +107,9 @@ final class PlainShapes {
     }
 
     @Override
-    public String text() {
-      return type.getSimpleName() + constants;
+    public String describe(Map<String, String> definitions) {
+      return Schema.define(
+          definitions, type, "enum", constants.stream().map(c -> ((Enum<?>) c).name()).toList());
     }
   }
 }

@@ -4,8 +4,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /** A record: its components in order. What the redaction takes out is never written. */
 final class RecordShape implements Shape {
@@ -65,11 +67,11 @@ final class RecordShape implements Shape {
   }
 
   @Override
-  public String text() {
-    StringBuilder text = new StringBuilder(type.getSimpleName()).append('(');
+  public String describe(Map<String, String> definitions) {
+    List<String> fields = new ArrayList<>();
     for (int i = 0; i < accessors.length; i++) {
-      text.append(accessors[i].getName()).append(' ').append(shapes.get(i).text()).append(',');
+      fields.add(accessors[i].getName() + ":" + shapes.get(i).describe(definitions));
     }
-    return text.append(')').toString();
+    return Schema.define(definitions, type, "record", fields);
   }
 }

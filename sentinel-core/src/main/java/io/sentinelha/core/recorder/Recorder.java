@@ -2,10 +2,12 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.machine.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
@@ -83,8 +85,9 @@ public final class Recorder implements AutoCloseable {
 
   // Of the engine's thread alone.
   private final Shapes shapes = new Shapes();
-  private final int fingerprint = shapes.fingerprint();
+  private final int fingerprint = EngineChecksum.get();
   private final Shape events = shapes.of(Event.class);
+  private final String schema = Schema.describe(events);
   private final EffectHash hash;
   private final Output body;
   private final Output frame;
@@ -177,9 +180,14 @@ public final class Recorder implements AutoCloseable {
     new Header(life, index, ordinal, missing, version, fingerprint, wall, now, seed).write(body);
     frame.frame(body);
     body.clear();
+    body.octet(Format.SCHEMA);
+    body.text(schema);
+    frame.frame(body);
+    body.clear();
     body.octet(Format.CHECKPOINT);
     engine.save(new SavingArchive(shapes, body));
     frame.frame(body);
+    body.forget();
     segmentSize = frame.size();
     if (segmentSize > settings.segmentBytes() / CHECKPOINT_SHARE) {
       long needed = 1 + ((segmentSize * CHECKPOINT_SHARE * Settings.SEGMENTS) >> 20);
@@ -219,6 +227,9 @@ public final class Recorder implements AutoCloseable {
         body.fixed(hash.of(effects));
       }
       events.write(body, event);
+      if (kind == Format.STEP) {
+        writeAnnouncements(effects);
+      }
       frame.clear();
       frame.frame(body);
       return put();
@@ -226,6 +237,25 @@ public final class Recorder implements AutoCloseable {
       breakOff(e);
       return false;
     }
+  }
+
+  private void writeAnnouncements(List<Effect> effects) {
+    List<Notice> notices = notices(effects);
+    body.count(notices.size());
+    for (Notice notice : notices) {
+      body.text(notice.event());
+      body.text(notice.details());
+    }
+  }
+
+  static List<Notice> notices(List<Effect> effects) {
+    List<Notice> notices = new ArrayList<>();
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Announce announce) {
+        notices.add(announce.notice());
+      }
+    }
+    return notices;
   }
 
   private boolean put() {

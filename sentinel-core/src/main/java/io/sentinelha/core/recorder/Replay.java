@@ -1,5 +1,6 @@
 package io.sentinelha.core.recorder;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
@@ -14,10 +15,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs an engine on a recording once more. Every step must have the effects that it had then; where
  * a segment goes on from another, the engine must have arrived at the state that was recorded.
+ *
+ * <p>Only the engine that made a segment can replay it. A segment of another version is listed
+ * instead: its inputs are decoded by its {@link Schema}, and nothing is decided again.
  */
 public final class Replay {
 
@@ -29,11 +35,21 @@ public final class Replay {
     /** A segment begins. */
     default void onSegment(String name, Instant when, String version) {}
 
-    /** The engine announced something. */
-    default void onNotice(Instant when, Notice notice) {}
+    /** The replayed engine announced something. */
+    default void onNotice(Instant when, Notice notice) {
+      onAnnouncement(when, notice.event(), notice.details());
+    }
+
+    /** An announcement, from the replayed engine or from the recording. */
+    default void onAnnouncement(Instant when, String event, String details) {}
+
+    /** An input of a listed segment, named as in the version that recorded it. */
+    default void onInput(Instant when, String name, JsonNode fields) {}
   }
 
-  private final String version;
+  /** Of this software; empty if every segment is to be listed. */
+  private final Optional<String> version;
+
   private final Listener listener;
 
   private final Shapes shapes = new Shapes();
@@ -43,14 +59,15 @@ public final class Replay {
   private final List<String> problems = new ArrayList<>();
   private Optional<Difference> difference = Optional.empty();
   private long segments;
+  private long listed;
   private long events;
   private long compared;
   private long checkpoints;
   private long announced;
   private long dropped;
 
-  /** Where the segment before has led to. */
-  private record Arrival(Header header, Engine engine, long ordinal) {}
+  /** Where the segment before has led to; without an engine if it was listed. */
+  private record Arrival(Header header, Optional<Engine> engine, long ordinal) {}
 
   private Optional<Arrival> before = Optional.empty();
 
@@ -60,7 +77,7 @@ public final class Replay {
   /** The segment before, if it has no end mark and may be the last of its life. */
   private Optional<String> unended = Optional.empty();
 
-  private Replay(String version, Listener listener) {
+  private Replay(Optional<String> version, Listener listener) {
     this.version = version;
     this.listener = listener;
   }
@@ -74,18 +91,31 @@ public final class Replay {
    */
   public static ReplayReport run(
       Path folder, Optional<String> from, String version, Listener listener) throws IOException {
-    Replay replay = new Replay(version, listener);
+    return new Replay(Optional.of(version), listener).read(folder, from);
+  }
+
+  /**
+   * Lists every input and every recorded announcement without running an engine.
+   *
+   * @see #run
+   */
+  public static ReplayReport list(Path folder, Optional<String> from, Listener listener)
+      throws IOException {
+    return new Replay(Optional.empty(), listener).read(folder, from);
+  }
+
+  private ReplayReport read(Path folder, Optional<String> from) throws IOException {
     for (Path file : select(folder, from)) {
       try {
-        replay.segment(file);
+        segment(file);
       } catch (NoSuchFileException e) {
-        replay.notes.add(name(file) + ": was removed meanwhile, as the oldest");
-        replay.before = Optional.empty();
+        notes.add(name(file) + ": was removed meanwhile, as the oldest");
+        before = Optional.empty();
       } catch (IOException e) {
-        replay.problems.add(name(file) + ": " + Unreadable.why(e));
+        problems.add(name(file) + ": " + Unreadable.why(e));
       }
     }
-    return replay.report();
+    return report();
   }
 
   private static List<Path> select(Path folder, Optional<String> from) throws IOException {
@@ -121,24 +151,76 @@ public final class Replay {
     Optional<Header> header = reader.header();
     header.ifPresent(h -> continuity(name(file), h));
     seen = header.or(() -> seen);
-    if (header.isEmpty() || !isReadable(name(file), header.get())) {
+    Optional<Schema> schema = header.flatMap(reader::schema);
+    if (header.isEmpty() || schema.isEmpty()) {
       unreadable(name(file), reader);
-      return;
+    } else if (isOfThisEngine(header.get(), reader)) {
+      replaySegment(name(file), header.get(), reader);
+    } else {
+      listSegment(name(file), header.get(), schema.get(), reader);
     }
-    Header h = header.get();
-    reader.use(shapes);
+  }
+
+  private boolean isOfThisEngine(Header header, SegmentReader reader) {
+    return reader.isSelfDescribing()
+        && version.equals(Optional.of(header.version()))
+        && header.fingerprint() == EngineChecksum.get();
+  }
+
+  private void replaySegment(String name, Header header, SegmentReader reader) {
     Draws draws = new Draws();
-    draws.seed(h.seed());
-    Optional<Engine> engine = reader.engine(draws);
+    draws.seed(header.seed());
+    Optional<Engine> engine = reader.engine(shapes, draws);
     if (engine.isEmpty()) {
-      unreadable(name(file), reader);
+      unreadable(name, reader);
       return;
     }
-    segments++;
-    listener.onSegment(name(file), Instant.ofEpochMilli(h.wallMillis()), h.version());
-    compareState(name(file), h, engine.get());
-    reader.startAt(h.monotonicMillis());
-    steps(name(file), h, engine.get(), reader);
+    compareState(name, header, engine.get());
+    Shape inputs = shapes.of(Event.class);
+    long ordinal =
+        steps(
+            name,
+            header,
+            reader,
+            in -> (Event) inputs.read(in),
+            entry -> step(name, header, engine.get(), entry));
+    before = Optional.of(new Arrival(header, engine, ordinal));
+  }
+
+  private void listSegment(String name, Header header, Schema schema, SegmentReader reader) {
+    if (!reader.skipCheckpoint(schema)) {
+      unreadable(name, reader);
+      return;
+    }
+    listed++;
+    // A replay shows announcements; where none were recorded, the inputs are all there is to show.
+    boolean showsInputs = version.isEmpty() || !reader.isSelfDescribing();
+    if (version.isPresent()) {
+      notes.add(
+          name
+              + ": not replayed, because another engine recorded it (version "
+              + header.version()
+              + ", this is "
+              + (version.get().equals(header.version()) ? "another build of it" : version.get())
+              + (showsInputs
+                  ? "); its inputs are listed"
+                  : "); its recorded announcements are listed, and --inputs adds its inputs"));
+    }
+    long ordinal =
+        steps(name, header, reader, schema::readInput, entry -> show(header, entry, showsInputs));
+    before = Optional.of(new Arrival(header, Optional.empty(), ordinal));
+  }
+
+  private boolean show(Header header, Entry<Schema.Value> entry, boolean showsInput) {
+    Instant when = header.timeOf(entry.now());
+    events++;
+    if (showsInput) {
+      Schema.Value input = entry.input().orElseThrow();
+      listener.onInput(when, input.name(), input.fields());
+    }
+    announced += entry.announcements().size();
+    entry.announcements().forEach(a -> listener.onAnnouncement(when, a.event(), a.details()));
+    return true;
   }
 
   /** Says what is missing between this segment and the one before. */
@@ -182,29 +264,6 @@ public final class Replay {
     return before.map(Arrival::header);
   }
 
-  private boolean isReadable(String name, Header header) {
-    if (header.fingerprint() != shapes.fingerprint()) {
-      problems.add(
-          name
-              + ": was recorded by version "
-              + header.version()
-              + ", whose events have another form than those of this version "
-              + version
-              + "; replay it with that version");
-      return false;
-    }
-    if (!header.version().equals(version)) {
-      notes.add(
-          name
-              + ": was recorded by version "
-              + header.version()
-              + ", this is "
-              + version
-              + "; a difference may come from that");
-    }
-    return true;
-  }
-
   private void unreadable(String name, SegmentReader reader) {
     String problem = reader.problem();
     if (!problem.isEmpty()) {
@@ -216,6 +275,7 @@ public final class Replay {
   private void compareState(String name, Header header, Engine engine) {
     boolean comparable =
         before.isPresent()
+            && before.get().engine.isPresent()
             && header.follows(before.get().header)
             && header.dropped() == 0
             && header.ordinal() == before.get().ordinal;
@@ -223,7 +283,7 @@ public final class Replay {
       return;
     }
     checkpoints++;
-    if (hash.of(engine) != hash.of(before.get().engine)) {
+    if (hash.of(engine) != hash.of(before.get().engine.get())) {
       differ(
           name,
           0,
@@ -232,12 +292,25 @@ public final class Replay {
     }
   }
 
-  private void steps(String name, Header header, Engine engine, SegmentReader reader) {
+  /**
+   * Reads a segment's steps to its end, and returns the ordinal of the next one.
+   *
+   * @param handler is given each step until it returns false
+   */
+  private <T> long steps(
+      String name,
+      Header header,
+      SegmentReader reader,
+      Function<Input, T> inputs,
+      Predicate<Entry<T>> handler) {
+    segments++;
+    listener.onSegment(name, Instant.ofEpochMilli(header.wallMillis()), header.version());
+    reader.startAt(header.monotonicMillis());
     long ordinal = header.ordinal();
     boolean ended = false;
     boolean same = true;
-    for (Optional<Entry> next = reader.next(); next.isPresent(); next = reader.next()) {
-      Entry entry = next.get();
+    for (var next = reader.next(inputs); next.isPresent(); next = reader.next(inputs)) {
+      Entry<T> entry = next.get();
       if (entry.kind() == Format.END) {
         ended = true;
         ending(name, entry);
@@ -245,17 +318,17 @@ public final class Replay {
       }
       ordinal++;
       // After a difference the engine is another one; the next segment begins with the right one.
-      same = same && step(name, header, engine, entry);
+      same = same && handler.test(entry);
     }
     if (reader.tail() != Tail.WHOLE) {
       unreadable(name, reader);
     } else if (!ended) {
       unended = Optional.of(name);
     }
-    before = Optional.of(new Arrival(header, engine, ordinal));
+    return ordinal;
   }
 
-  private void ending(String name, Entry end) {
+  private void ending(String name, Entry<?> end) {
     dropped += end.dropped();
     if (end.dropped() > 0) {
       notes.add(name + ": the last " + end.dropped() + " events of the process were not recorded");
@@ -263,10 +336,9 @@ public final class Replay {
   }
 
   /** Whether the engine did what it did then. */
-  private boolean step(String name, Header header, Engine engine, Entry entry) {
-    Instant when =
-        Instant.ofEpochMilli(header.wallMillis() + entry.now() - header.monotonicMillis());
-    Event event = entry.event().orElseThrow();
+  private boolean step(String name, Header header, Engine engine, Entry<Event> entry) {
+    Instant when = header.timeOf(entry.now());
+    Event event = entry.input().orElseThrow();
     events++;
     List<Effect> effects;
     try {
@@ -279,7 +351,10 @@ public final class Replay {
       differ(name, entry.offset(), when, "the engine now breaks on " + event + ": " + e);
       return false;
     }
-    announce(when, effects);
+    for (Notice notice : Recorder.notices(effects)) {
+      announced++;
+      listener.onNotice(when, notice);
+    }
     if (isSame(entry, effects)) {
       return true;
     }
@@ -287,16 +362,7 @@ public final class Replay {
     return false;
   }
 
-  private void announce(Instant when, List<Effect> effects) {
-    for (Effect effect : effects) {
-      if (effect instanceof Effect.Announce announce) {
-        announced++;
-        listener.onNotice(when, announce.notice());
-      }
-    }
-  }
-
-  private boolean isSame(Entry entry, List<Effect> effects) {
+  private boolean isSame(Entry<Event> entry, List<Effect> effects) {
     if (entry.kind() == Format.STEP) {
       compared++;
       return hash.of(effects) == entry.hash();
@@ -314,6 +380,7 @@ public final class Replay {
     noteUnended();
     return new ReplayReport(
         segments,
+        listed,
         events,
         compared,
         checkpoints,

@@ -8,6 +8,7 @@ import java.util.Optional;
  * What came of a replay.
  *
  * @param segments read
+ * @param listed those among them that were listed, not replayed
  * @param events taken in
  * @param compared steps with effects whose hash was compared
  * @param checkpoints at which the replayed engine was compared with the recorded state
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record ReplayReport(
     long segments,
+    long listed,
     long events,
     long compared,
     long checkpoints,
@@ -39,7 +41,7 @@ public record ReplayReport(
     }
   }
 
-  /** Whether everything could be read and everything was the same. */
+  /** Whether everything could be read and no replayed step differed. */
   public boolean isFaithful() {
     return difference.isEmpty() && problems.isEmpty();
   }

@@ -3,17 +3,18 @@ package io.sentinelha.core.recorder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** One of several records: its number among them, and the record. */
 final class SealedShape implements Shape {
 
+  private final Class<?> type;
   private final List<Shape> shapes;
   private final Map<Class<?>, Integer> numbers = new HashMap<>();
 
-  SealedShape(List<Class<?>> types, List<Shape> shapes) {
+  SealedShape(Class<?> type, List<Class<?>> leaves, List<Shape> shapes) {
+    this.type = type;
     this.shapes = shapes;
-    types.forEach(type -> numbers.put(type, numbers.size()));
+    leaves.forEach(leaf -> numbers.put(leaf, numbers.size()));
   }
 
   @Override
@@ -32,7 +33,8 @@ final class SealedShape implements Shape {
   }
 
   @Override
-  public String text() {
-    return shapes.stream().map(Shape::text).collect(Collectors.joining("|", "<", ">"));
+  public String describe(Map<String, String> definitions) {
+    return Schema.define(
+        definitions, type, "union", shapes.stream().map(s -> s.describe(definitions)).toList());
   }
 }

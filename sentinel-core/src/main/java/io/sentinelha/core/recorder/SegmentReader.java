@@ -1,10 +1,12 @@
 package io.sentinelha.core.recorder;
 
-import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
@@ -21,13 +23,27 @@ final class SegmentReader {
     DAMAGED
   }
 
-  /** One step that the engine took, or, without an event, the end of the recording. */
-  record Entry(long offset, int kind, long now, int hash, Optional<Event> event, long dropped) {}
+  /** An event that the supervisor published, such as {@code +sdown}. */
+  record Announcement(String event, String details) {}
+
+  /**
+   * One step that the engine took, or, without an input, the end of the recording.
+   *
+   * @param <T> how the input was decoded
+   */
+  record Entry<T>(
+      long offset,
+      int kind,
+      long now,
+      int hash,
+      Optional<T> input,
+      List<Announcement> announcements,
+      long dropped) {}
 
   private final Path file;
   private final byte[] bytes;
-  private Shapes shapes = new Shapes();
   private final Input in = new Input();
+  private int version;
   private int at;
   private int bodyAt;
   private long now;
@@ -41,11 +57,6 @@ final class SegmentReader {
 
   static SegmentReader open(Path file) throws IOException {
     return new SegmentReader(file, Unreadable.bytes(file));
-  }
-
-  /** What follows the header has these shapes. */
-  void use(Shapes itsShapes) {
-    shapes = itsShapes;
   }
 
   /** The header; empty when there is none to be read, see {@link #problem}. */
@@ -65,18 +76,52 @@ final class SegmentReader {
       torn();
       return Optional.empty();
     }
-    if (bytes[at] != Format.VERSION) {
-      damaged("it has another format; replay it with the version that recorded it");
+    version = bytes[at];
+    if (version != Format.VERSION && version != Format.VERSION_WITHOUT_SCHEMA) {
+      damaged("unknown format " + version + "; read it with the version that recorded it");
       return Optional.empty();
     }
     at++;
     return read(Format.HEADER).flatMap(kind -> decode(() -> Header.read(in)));
   }
 
-  /** The engine as it was before the first event; to be called once, after {@link #header}. */
-  Optional<Engine> engine(RandomGenerator random) {
-    return read(Format.CHECKPOINT)
-        .flatMap(kind -> decode(() -> Engine.load(new LoadingArchive(shapes, in), random)));
+  /** Whether the segment has its own schema and announcements; known after {@link #header}. */
+  boolean isSelfDescribing() {
+    return version == Format.VERSION;
+  }
+
+  /** The schema of the inputs; to be called once, after {@link #header}. */
+  Optional<Schema> schema(Header header) {
+    if (isSelfDescribing()) {
+      return read(Format.SCHEMA).flatMap(kind -> decode(() -> Schema.parse(in.text())));
+    }
+    Optional<Schema> released = Schema.released(header.fingerprint());
+    if (released.isEmpty()) {
+      damaged("its format was never released; read it with the build that recorded it");
+    }
+    return released;
+  }
+
+  /** Loads the checkpoint, which follows the schema. Only for a recording of this engine. */
+  Optional<Engine> engine(Shapes shapes, RandomGenerator random) {
+    Optional<Engine> engine =
+        read(Format.CHECKPOINT)
+            .flatMap(kind -> decode(() -> Engine.load(new LoadingArchive(shapes, in), random)));
+    in.forget();
+    return engine;
+  }
+
+  /** Moves past the checkpoint instead of loading it; returns whether that succeeded. */
+  boolean skipCheckpoint(Schema schema) {
+    if (read(Format.CHECKPOINT).isEmpty()) {
+      return false;
+    }
+    if (!isSelfDescribing()) {
+      // Inputs refer to its texts by number, so it must be parsed.
+      return decode(() -> schema.readCheckpoint(in)).isPresent();
+    }
+    in.forget();
+    return true;
   }
 
   /** The time of the records to come is told from here. */
@@ -85,14 +130,14 @@ final class SegmentReader {
   }
 
   /** The next step; empty at the end, see {@link #tail}. */
-  Optional<Entry> next() {
+  <T> Optional<Entry<T>> next(Function<Input, T> inputs) {
     Optional<Integer> kind = read();
-    return kind.flatMap(k -> decode(() -> entry(k)));
+    return kind.flatMap(k -> decode(() -> entry(k, inputs)));
   }
 
-  private Entry entry(int kind) {
+  private <T> Entry<T> entry(int kind, Function<Input, T> inputs) {
     if (kind == Format.END) {
-      return new Entry(bodyAt, kind, now, 0, Optional.empty(), in.count());
+      return new Entry<>(bodyAt, kind, now, 0, Optional.empty(), List.of(), in.count());
     }
     boolean known = kind == Format.QUIET || kind == Format.STEP || kind == Format.BROKEN;
     if (!known) {
@@ -100,8 +145,12 @@ final class SegmentReader {
     }
     now += in.count();
     int hash = kind == Format.STEP ? in.fixed() : 0;
-    Event event = (Event) shapes.of(Event.class).read(in);
-    return new Entry(bodyAt, kind, now, hash, Optional.of(event), 0);
+    T input = inputs.apply(in);
+    List<Announcement> announcements = new ArrayList<>();
+    for (int left = kind == Format.STEP && isSelfDescribing() ? in.length() : 0; left > 0; left--) {
+      announcements.add(new Announcement(in.text(), in.text()));
+    }
+    return new Entry<>(bodyAt, kind, now, hash, Optional.of(input), announcements, 0);
   }
 
   Tail tail() {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.recorder;
 
+import java.util.Map;
+
 /** How values of one type are written and read. */
 interface Shape {
 
@@ -7,6 +9,10 @@ interface Shape {
 
   Object read(Input in);
 
-  /** All that decides about the bytes: two builds with the same text read each other's. */
-  String text();
+  /**
+   * Returns this type in the notation of {@link Schema}.
+   *
+   * @param definitions receives, by name, the definition of every record, enum and union in it
+   */
+  String describe(Map<String, String> definitions);
 }

@@ -1,17 +1,13 @@
 package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.Effect;
-import io.sentinelha.core.engine.Event;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /**
  * The shapes of all types that a recording can contain, made from the types themselves: a record is
@@ -22,15 +18,6 @@ import java.util.zip.CRC32C;
 final class Shapes {
 
   private final Map<Type, Shape> all = new HashMap<>();
-
-  /** Names everything that decides about the bytes of events, effects and state. */
-  int fingerprint() {
-    CRC32C crc = new CRC32C();
-    for (Class<?> root : List.of(Event.class, Effect.class, DurableState.class)) {
-      crc.update(of(root).text().getBytes(StandardCharsets.UTF_8));
-    }
-    return (int) crc.getValue();
-  }
 
   /**
    * @throws IllegalArgumentException if values of that type cannot be written
@@ -92,7 +79,7 @@ final class Shapes {
   private Shape sealed(Class<?> type) {
     List<Class<?>> leaves = new ArrayList<>();
     addLeaves(type, leaves);
-    return new SealedShape(leaves, leaves.stream().map(this::of).toList());
+    return new SealedShape(type, leaves, leaves.stream().map(this::of).toList());
   }
 
   /** In the order of the list of permitted ones, which is the order of the numbers. */
@@ -119,8 +106,8 @@ final class Shapes {
     }
 
     @Override
-    public String text() {
-      return "->" + type.getSimpleName();
+    public String describe(Map<String, String> definitions) {
+      return "number";
     }
   }
 
@@ -136,8 +123,8 @@ final class Shapes {
     }
 
     @Override
-    public String text() {
-      return "shared " + inner.text();
+    public String describe(Map<String, String> definitions) {
+      return "shared/" + inner.describe(definitions);
     }
   }
 }

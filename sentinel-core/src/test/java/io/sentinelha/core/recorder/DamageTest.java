@@ -170,11 +170,11 @@ final class DamageTest {
   }
 
   @Test
-  void anotherVersionIsNoted() throws IOException {
+  void anotherVersionIsNotReplayed() throws IOException {
     record(10);
     assertThat(Replay.run(folder, Optional.empty(), "2", Replay.Listener.NONE).notes())
         .singleElement()
         .asString()
-        .contains("version 1.2.3", "this is 2");
+        .contains("not replayed", "version 1.2.3", "this is 2");
   }
 }

@@ -14,7 +14,6 @@ import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.quorum.Epoch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,15 +80,6 @@ final class Flight implements AutoCloseable {
               List.of()));
     }
     return new DurableState("0".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, all);
-  }
-
-  static Replay.Listener listener(List<String> told) {
-    return new Replay.Listener() {
-      @Override
-      public void onNotice(Instant when, Notice notice) {
-        told.add(notice.event() + " " + notice.details());
-      }
-    };
   }
 
   List<String> announced() {

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,14 +32,14 @@ final class RecorderTest {
       flight.fly(60_000);
       then = flight.announced();
     }
-    List<String> now = new ArrayList<>();
-    ReplayReport report = Replay.run(folder, Optional.empty(), VERSION, Flight.listener(now));
+    Listing now = new Listing();
+    ReplayReport report = Replay.run(folder, Optional.empty(), VERSION, now);
 
     assertThat(report.difference()).isEmpty();
     assertThat(report.problems()).isEmpty();
     assertThat(report.notes()).isEmpty();
     assertThat(report.compared()).isGreaterThan(100);
-    assertThat(now).isEqualTo(then).anyMatch(line -> line.startsWith("+sdown"));
+    assertThat(now.announcements).isEqualTo(then).anyMatch(line -> line.startsWith("+sdown"));
   }
 
   @Test
