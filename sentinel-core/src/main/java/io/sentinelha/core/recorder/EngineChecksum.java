@@ -22,14 +22,10 @@ import org.slf4j.LoggerFactory;
  */
 final class EngineChecksum {
 
-  private static final int VALUE = of(List.of(Event.class, Epoch.class));
+  /** 0 if the class files are neither in a jar nor in a directory. */
+  static final int VALUE = of(List.of(Event.class, Epoch.class));
 
   private EngineChecksum() {}
-
-  /** Returns 0 if the class files are neither in a jar nor in a directory. */
-  static int get() {
-    return VALUE;
-  }
 
   /** Covers the packages of these classes, with their subpackages. */
   private static int of(List<Class<?>> members) {

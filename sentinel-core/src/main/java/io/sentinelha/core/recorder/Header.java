@@ -32,9 +32,9 @@ record Header(
     return life == other.life && index == other.index + 1;
   }
 
-  /** The time of day at a moment of the engine's clock. */
-  Instant timeOf(long now) {
-    return Instant.ofEpochMilli(wallMillis + now - monotonicMillis);
+  /** The time of day this many milliseconds after the segment began. */
+  Instant timeAfter(long elapsed) {
+    return Instant.ofEpochMilli(wallMillis + elapsed);
   }
 
   void write(Output out) {

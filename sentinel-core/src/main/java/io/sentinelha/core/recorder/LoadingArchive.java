@@ -40,17 +40,13 @@ final class LoadingArchive implements Archive {
 
   @Override
   public <T> Optional<T> optional(Class<T> type, Optional<T> value) {
-    return in.index(2) == 1 ? Optional.of(type.cast(shapes.of(type).read(in))) : Optional.empty();
+    return ((Optional<?>) shapes.of(type).optional().read(in)).map(type::cast);
   }
 
   @Override
   public <T> List<T> list(Class<T> type, List<T> value) {
-    int length = in.length();
-    List<T> list = new ArrayList<>(length);
-    for (int i = 0; i < length; i++) {
-      list.add(type.cast(shapes.of(type).read(in)));
-    }
-    return list;
+    List<?> list = (List<?>) shapes.of(type).list().read(in);
+    return new ArrayList<>(list.stream().map(type::cast).toList());
   }
 
   @Override

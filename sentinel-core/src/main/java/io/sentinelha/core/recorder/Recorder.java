@@ -85,9 +85,9 @@ public final class Recorder implements AutoCloseable {
 
   // Of the engine's thread alone.
   private final Shapes shapes = new Shapes();
-  private final int fingerprint = EngineChecksum.get();
+  private final int fingerprint = EngineChecksum.VALUE;
   private final Shape events = shapes.of(Event.class);
-  private final String schema = Schema.describe(events);
+  private final String schema = Shapes.schema(Event.class);
   private final EffectHash hash;
   private final Output body;
   private final Output frame;

@@ -164,7 +164,7 @@ public final class Replay {
   private boolean isOfThisEngine(Header header, SegmentReader reader) {
     return reader.isSelfDescribing()
         && version.equals(Optional.of(header.version()))
-        && header.fingerprint() == EngineChecksum.get();
+        && header.fingerprint() == EngineChecksum.VALUE;
   }
 
   private void replaySegment(String name, Header header, SegmentReader reader) {
@@ -212,7 +212,7 @@ public final class Replay {
   }
 
   private boolean show(Header header, Entry<Schema.Value> entry, boolean showsInput) {
-    Instant when = header.timeOf(entry.now());
+    Instant when = header.timeAfter(entry.elapsed());
     events++;
     if (showsInput) {
       Schema.Value input = entry.input().orElseThrow();
@@ -250,7 +250,8 @@ public final class Replay {
     }
     // A life begins with event 0; this one's beginning may be gone or may have no segment to read.
     long missing = header.ordinal() - header.dropped() - (sameLife ? arrival.ordinal : 0);
-    boolean told = seen.isPresent() && header.follows(seen.get()) && !seen.equals(last());
+    boolean told =
+        seen.isPresent() && header.follows(seen.get()) && !seen.get().equals(arrival.header);
     if (missing != 0 && !told) {
       problems.add(
           name
@@ -258,10 +259,6 @@ public final class Replay {
               + missing
               + " events before it are missing; a segment was damaged or removed");
     }
-  }
-
-  private Optional<Header> last() {
-    return before.map(Arrival::header);
   }
 
   private void unreadable(String name, SegmentReader reader) {
@@ -287,7 +284,7 @@ public final class Replay {
       differ(
           name,
           0,
-          Instant.ofEpochMilli(header.wallMillis()),
+          header.timeAfter(0),
           "the state recorded here is not the one that the replay arrived at");
     }
   }
@@ -304,8 +301,7 @@ public final class Replay {
       Function<Input, T> inputs,
       Predicate<Entry<T>> handler) {
     segments++;
-    listener.onSegment(name, Instant.ofEpochMilli(header.wallMillis()), header.version());
-    reader.startAt(header.monotonicMillis());
+    listener.onSegment(name, header.timeAfter(0), header.version());
     long ordinal = header.ordinal();
     boolean ended = false;
     boolean same = true;
@@ -337,12 +333,12 @@ public final class Replay {
 
   /** Whether the engine did what it did then. */
   private boolean step(String name, Header header, Engine engine, Entry<Event> entry) {
-    Instant when = header.timeOf(entry.now());
+    Instant when = header.timeAfter(entry.elapsed());
     Event event = entry.input().orElseThrow();
     events++;
     List<Effect> effects;
     try {
-      effects = engine.step(entry.now(), event);
+      effects = engine.step(header.monotonicMillis() + entry.elapsed(), event);
     } catch (RuntimeException | AssertionError e) {
       if (entry.kind() == Format.BROKEN) {
         notes.add(name + ", " + when + ": the process ended in an impossible state: " + e);

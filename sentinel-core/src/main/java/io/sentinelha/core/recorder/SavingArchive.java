@@ -42,13 +42,13 @@ final class SavingArchive implements Archive {
 
   @Override
   public <T> Optional<T> optional(Class<T> type, Optional<T> value) {
-    new Containers.OfOptional(shapes.of(type)).write(out, value);
+    shapes.of(type).optional().write(out, value);
     return value;
   }
 
   @Override
   public <T> List<T> list(Class<T> type, List<T> value) {
-    new Containers.OfList(shapes.of(type)).write(out, value);
+    shapes.of(type).list().write(out, value);
     return value;
   }
 

@@ -82,22 +82,6 @@ final class Schema {
     }
   }
 
-  /** The schema, as text, of inputs that have this shape. */
-  static String describe(Shape inputs) {
-    Map<String, String> lines = new LinkedHashMap<>();
-    String root = inputs.describe(lines);
-    String first = lines.remove(root);
-    return first + String.join("", lines.values());
-  }
-
-  /** Adds the definition of a Java type, and returns its name. */
-  static String define(
-      Map<String, String> lines, Class<?> type, String kind, List<String> members) {
-    String name = type.getName().replace("io.sentinelha.core.engine.", "").replace('$', '.');
-    lines.put(name, (name + " " + kind + " " + String.join(" ", members)).strip() + "\n");
-    return name;
-  }
-
   Value readInput(Input in) {
     Value input = member(definitions.values().iterator().next(), in, 0);
     if (isFrozen && input.name().equals("Set")) {

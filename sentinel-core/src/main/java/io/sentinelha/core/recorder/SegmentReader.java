@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
@@ -29,12 +30,13 @@ final class SegmentReader {
   /**
    * One step that the engine took, or, without an input, the end of the recording.
    *
+   * @param elapsed milliseconds since the segment began
    * @param <T> how the input was decoded
    */
   record Entry<T>(
       long offset,
       int kind,
-      long now,
+      long elapsed,
       int hash,
       Optional<T> input,
       List<Announcement> announcements,
@@ -46,7 +48,7 @@ final class SegmentReader {
   private int version;
   private int at;
   private int bodyAt;
-  private long now;
+  private long elapsed;
   private Tail tail = Tail.WHOLE;
   private String problem = "";
 
@@ -124,33 +126,26 @@ final class SegmentReader {
     return true;
   }
 
-  /** The time of the records to come is told from here. */
-  void startAt(long monotonicMillis) {
-    now = monotonicMillis;
-  }
-
   /** The next step; empty at the end, see {@link #tail}. */
   <T> Optional<Entry<T>> next(Function<Input, T> inputs) {
-    Optional<Integer> kind = read();
-    return kind.flatMap(k -> decode(() -> entry(k, inputs)));
+    return read().flatMap(k -> decode(() -> entry(k, inputs)));
   }
 
   private <T> Entry<T> entry(int kind, Function<Input, T> inputs) {
     if (kind == Format.END) {
-      return new Entry<>(bodyAt, kind, now, 0, Optional.empty(), List.of(), in.count());
+      return new Entry<>(bodyAt, kind, elapsed, 0, Optional.empty(), List.of(), in.count());
     }
-    boolean known = kind == Format.QUIET || kind == Format.STEP || kind == Format.BROKEN;
-    if (!known) {
+    if (kind != Format.QUIET && kind != Format.STEP && kind != Format.BROKEN) {
       throw new BadRecording("no record has the kind " + kind);
     }
-    now += in.count();
+    elapsed += in.count();
     int hash = kind == Format.STEP ? in.fixed() : 0;
     T input = inputs.apply(in);
     List<Announcement> announcements = new ArrayList<>();
     for (int left = kind == Format.STEP && isSelfDescribing() ? in.length() : 0; left > 0; left--) {
       announcements.add(new Announcement(in.text(), in.text()));
     }
-    return new Entry<>(bodyAt, kind, now, hash, Optional.of(input), announcements, 0);
+    return new Entry<>(bodyAt, kind, elapsed, hash, Optional.of(input), announcements, 0);
   }
 
   Tail tail() {
@@ -162,14 +157,10 @@ final class SegmentReader {
     return problem;
   }
 
-  private interface Decoder<T> {
-    T decode();
-  }
-
   /** Decodes the record that was read; a checksum does not protect from another build's bytes. */
-  private <T> Optional<T> decode(Decoder<T> decoder) {
+  private <T> Optional<T> decode(Supplier<T> decoder) {
     try {
-      T value = decoder.decode();
+      T value = decoder.get();
       if (in.remaining() > 0) {
         throw new BadRecording(in.remaining() + " bytes are left over");
       }

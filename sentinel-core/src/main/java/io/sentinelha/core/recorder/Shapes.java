@@ -2,22 +2,54 @@ package io.sentinelha.core.recorder;
 
 import io.sentinelha.core.engine.DurableState;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
- * The shapes of all types that a recording can contain, made from the types themselves: a record is
- * its components in order, a sealed interface the number of its record and that. So there is
- * nothing to forget when the engine gets a new event, and no class is ever made but those that the
- * engine's own types name. Each instance belongs to one thread.
+ * The shapes of all types that a recording can contain, derived from the types themselves: a record
+ * is its components in order, a sealed interface the index of its record and then that record. A
+ * new input of the engine therefore needs no code here, and reading instantiates only classes that
+ * the engine's own types name. Each instance belongs to one thread.
  */
 final class Shapes {
 
-  private final Map<Type, Shape> all = new HashMap<>();
+  private static final Shape LONG =
+      new Shape("number", (out, v) -> out.number((Long) v), Input::number);
+  private static final Shape INT = LONG.convert(v -> (long) (Integer) v, v -> toInt((Long) v));
+  private static final Shape FLAG =
+      new Shape("flag", (out, v) -> out.octet((Boolean) v ? 1 : 0), in -> in.index(2) == 1);
+
+  private static final Map<Type, Shape> PLAIN =
+      Map.of(
+          long.class, LONG,
+          Long.class, LONG,
+          int.class, INT,
+          Integer.class, INT,
+          boolean.class, FLAG,
+          Boolean.class, FLAG,
+          String.class, new Shape("text", (out, v) -> out.text((String) v), Input::text),
+          OptionalLong.class, LONG.optional().convert(Shapes::boxLong, Shapes::unboxLong),
+          OptionalInt.class, INT.optional().convert(Shapes::boxInt, Shapes::unboxInt));
+
+  private final Map<Type, Shape> all = new HashMap<>(PLAIN);
+
+  /** The lines of a {@link Schema} for every type so far; each is before the types that it uses. */
+  private final StringBuilder definitions = new StringBuilder();
+
+  /** The {@link Schema}, as text, of inputs of a sealed type. */
+  static String schema(Class<?> inputs) {
+    Shapes shapes = new Shapes();
+    shapes.of(inputs);
+    return shapes.definitions.toString();
+  }
 
   /**
    * @throws IllegalArgumentException if values of that type cannot be written
@@ -33,57 +65,66 @@ final class Shapes {
 
   private Shape make(Type type) {
     if (type instanceof ParameterizedType generic) {
-      return container(generic);
+      List<Shape> arguments =
+          Arrays.stream(generic.getActualTypeArguments()).map(this::of).toList();
+      if (generic.getRawType() == Optional.class) {
+        return arguments.get(0).optional();
+      } else if (generic.getRawType() == List.class) {
+        return arguments.get(0).list();
+      } else if (generic.getRawType() == Map.class) {
+        return arguments.get(0).mapTo(arguments.get(1));
+      }
     }
     if (!(type instanceof Class<?> plain)) {
       throw new IllegalArgumentException("values of type " + type + " cannot be recorded");
-    }
-    if (plain == DurableState.Primary.class) {
-      return new Shared(record(plain)); // Every saved state contains all of them.
-    }
-    if (plain.isRecord()) {
+    } else if (plain == DurableState.Primary.class) {
+      return record(plain).shared(); // Every saved state contains all of them.
+    } else if (plain.isRecord()) {
       return record(plain);
+    } else if (plain.isEnum()) {
+      return enumeration(plain);
+    } else if (plain.isSealed()) {
+      return union(plain);
     }
-    if (plain.isEnum()) {
-      return new PlainShapes.OfEnum(plain, List.<Object>of((Object[]) plain.getEnumConstants()));
-    }
-    if (plain.isSealed()) {
-      return sealed(plain);
-    }
-    return PlainShapes.find(plain).orElseGet(() -> new Reference(plain));
-  }
-
-  private Shape container(ParameterizedType type) {
-    List<Shape> of = new ArrayList<>();
-    for (Type argument : type.getActualTypeArguments()) {
-      of.add(of(argument));
-    }
-    if (type.getRawType() == Optional.class) {
-      return new Containers.OfOptional(of.get(0));
-    } else if (type.getRawType() == List.class) {
-      return new Containers.OfList(of.get(0));
-    } else if (type.getRawType() == Map.class) {
-      return new Containers.OfMap(of.get(0), of.get(1));
-    }
-    throw new IllegalArgumentException("values of type " + type + " cannot be recorded");
+    // An object that is archived elsewhere.
+    return new Shape("number", (out, v) -> out.reference(plain, v), in -> in.reference(plain));
   }
 
   private Shape record(Class<?> type) {
     List<Shape> components = new ArrayList<>();
-    for (var component : type.getRecordComponents()) {
-      components.add(of(component.getGenericType()));
+    List<String> fields = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      Shape shape = of(component.getGenericType());
+      components.add(shape);
+      fields.add(component.getName() + ":" + shape.notation());
     }
-    return new RecordShape(type, components);
+    RecordCodec codec = new RecordCodec(type, components);
+    return new Shape(define(type, "record", fields), codec::write, codec::read);
   }
 
-  private Shape sealed(Class<?> type) {
+  private Shape enumeration(Class<?> type) {
+    List<Enum<?>> constants = List.of((Enum<?>[]) type.getEnumConstants());
+    return new Shape(
+        define(type, "enum", constants.stream().map(Enum::name).toList()),
+        (out, value) -> out.count(constants.indexOf(value)),
+        in -> constants.get(in.index(constants.size())));
+  }
+
+  private Shape union(Class<?> type) {
     List<Class<?>> leaves = new ArrayList<>();
     addLeaves(type, leaves);
-    return new SealedShape(type, leaves, leaves.stream().map(this::of).toList());
+    List<Shape> members = leaves.stream().map(this::of).toList();
+    return new Shape(
+        define(type, "union", members.stream().map(Shape::notation).toList()),
+        (out, value) -> {
+          int index = leaves.indexOf(value.getClass());
+          out.count(index);
+          members.get(index).write(out, value);
+        },
+        in -> members.get(in.index(members.size())).read(in));
   }
 
-  /** In the order of the list of permitted ones, which is the order of the numbers. */
-  private void addLeaves(Class<?> type, List<Class<?>> leaves) {
+  private static void addLeaves(Class<?> type, List<Class<?>> leaves) {
     for (Class<?> permitted : type.getPermittedSubclasses()) {
       if (permitted.isSealed()) {
         addLeaves(permitted, leaves);
@@ -93,38 +134,33 @@ final class Shapes {
     }
   }
 
-  /** An object that is archived elsewhere. */
-  private record Reference(Class<?> type) implements Shape {
-    @Override
-    public void write(Output out, Object value) {
-      out.reference(type, value);
-    }
-
-    @Override
-    public Object read(Input in) {
-      return in.reference(type);
-    }
-
-    @Override
-    public String describe(Map<String, String> definitions) {
-      return "number";
-    }
+  /** Adds a type to the schema, and returns its name there. */
+  private String define(Class<?> type, String kind, List<String> members) {
+    String name = type.getName().replace("io.sentinelha.core.engine.", "").replace('$', '.');
+    definitions.insert(0, (name + " " + kind + " " + String.join(" ", members)).strip() + "\n");
+    return name;
   }
 
-  private record Shared(Shape inner) implements Shape {
-    @Override
-    public void write(Output out, Object value) {
-      out.shared(value, () -> inner.write(out, value));
+  private static int toInt(long value) {
+    if (value != (int) value) {
+      throw new BadRecording("number " + value + " is too large");
     }
+    return (int) value;
+  }
 
-    @Override
-    public Object read(Input in) {
-      return in.shared(() -> inner.read(in));
-    }
+  private static Optional<Long> boxLong(Object value) {
+    return ((OptionalLong) value).stream().boxed().findAny();
+  }
 
-    @Override
-    public String describe(Map<String, String> definitions) {
-      return "shared/" + inner.describe(definitions);
-    }
+  private static OptionalLong unboxLong(Object value) {
+    return ((Optional<?>) value).stream().mapToLong(Long.class::cast).findAny();
+  }
+
+  private static Optional<Integer> boxInt(Object value) {
+    return ((OptionalInt) value).stream().boxed().findAny();
+  }
+
+  private static OptionalInt unboxInt(Object value) {
+    return ((Optional<?>) value).stream().mapToInt(Integer.class::cast).findAny();
   }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.core.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.core.engine.Event;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a crash leaves is read as far as it goes; what somebody changed is found. */
 final class DamageTest {
 
+  private static final int SCHEMA_BYTES = Shapes.schema(Event.class).length();
+
   @TempDir private Path folder;
 
   private Path record(long millis) throws IOException {
@@ -22,6 +25,11 @@ final class DamageTest {
       flight.fly(millis);
     }
     return SegmentFolder.list(folder).get(0);
+  }
+
+  /** Every offset, except inside the schema, which is one long text. */
+  private static int next(int offset) {
+    return offset > 100 && offset < SCHEMA_BYTES - 100 ? offset + 100 : offset + 1;
   }
 
   private ReplayReport replay() throws IOException {
@@ -34,7 +42,7 @@ final class DamageTest {
     byte[] whole = Files.readAllBytes(file);
     long events = replay().events();
     long before = 0;
-    for (int length = 0; length < whole.length; length++) {
+    for (int length = 0; length < whole.length; length = next(length)) {
       Files.write(file, Arrays.copyOf(whole, length));
       ReplayReport report = replay();
       assertThat(report.isFaithful()).as("%d bytes: %s", length, report).isTrue();
@@ -63,7 +71,7 @@ final class DamageTest {
     Path file = record(300);
     byte[] whole = Files.readAllBytes(file);
     long events = replay().events();
-    for (int at = 0; at < whole.length; at++) {
+    for (int at = 0; at < whole.length; at = next(at)) {
       byte[] changed = whole.clone();
       changed[at] ^= 0x10;
       Files.write(file, changed);

@@ -110,7 +110,7 @@ final class ListingTest {
   @Test
   void theSchemaDecodesEveryKindOfInput() throws ReflectiveOperationException {
     Shape shape = new Shapes().of(Event.class);
-    Schema schema = Schema.parse(Schema.describe(shape));
+    Schema schema = Schema.parse(Shapes.schema(Event.class));
     Samples samples = new Samples(new SplittableRandom(7));
     for (Class<?> type : Samples.leaves(Event.class)) {
       for (int round = 0; round < 50; round++) {
@@ -150,6 +150,6 @@ final class ListingTest {
     assertThat(EngineChecksum.classFiles(folder, "engine/")).isEqualTo(packaged);
     Files.write(file, new byte[] {2});
     assertThat(EngineChecksum.classFiles(folder, "engine/")).isNotEqualTo(packaged);
-    assertThat(EngineChecksum.get()).isNotZero();
+    assertThat(EngineChecksum.VALUE).isNotZero();
   }
 }

@@ -4,20 +4,18 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /** A record: its components in order. What the redaction takes out is never written. */
-final class RecordShape implements Shape {
+final class RecordCodec {
 
   private final Class<?> type;
   private final List<Shape> shapes;
   private final Method[] accessors;
   private final Constructor<?> constructor;
 
-  RecordShape(Class<?> type, List<Shape> shapes) {
+  RecordCodec(Class<?> type, List<Shape> shapes) {
     this.type = type;
     this.shapes = shapes;
     RecordComponent[] components = type.getRecordComponents();
@@ -35,8 +33,7 @@ final class RecordShape implements Shape {
     Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
   }
 
-  @Override
-  public void write(Output out, Object value) {
+  void write(Output out, Object value) {
     Object allowed = out.redaction().apply(value);
     for (int i = 0; i < accessors.length; i++) {
       shapes.get(i).write(out, component(allowed, i));
@@ -51,8 +48,7 @@ final class RecordShape implements Shape {
     }
   }
 
-  @Override
-  public Object read(Input in) {
+  Object read(Input in) {
     Object[] values = new Object[accessors.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = shapes.get(i).read(in);
@@ -64,14 +60,5 @@ final class RecordShape implements Shape {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot make a " + type, e);
     }
-  }
-
-  @Override
-  public String describe(Map<String, String> definitions) {
-    List<String> fields = new ArrayList<>();
-    for (int i = 0; i < accessors.length; i++) {
-      fields.add(accessors[i].getName() + ":" + shapes.get(i).describe(definitions));
-    }
-    return Schema.define(definitions, type, "record", fields);
   }
 }
