@@ -87,6 +87,14 @@ public record Ballot(Epoch epoch, int voters, int quorum, Map<String, String> vo
     return (int) votes.values().stream().filter(candidate::equals).count();
   }
 
+  /**
+   * A candidate's place among all who were voted for, in the order of their ids: how many come
+   * before it, from 0. Whoever knows the same votes gives the same places.
+   */
+  public int rank(String candidate) {
+    return (int) votes.values().stream().distinct().filter(c -> c.compareTo(candidate) < 0).count();
+  }
+
   /** The one who has majority and quorum; empty while nobody has. */
   public Optional<String> winner() {
     return votes.values().stream().filter(c -> votesFor(c) >= needed()).findFirst();
