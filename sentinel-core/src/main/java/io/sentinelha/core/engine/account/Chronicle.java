@@ -101,7 +101,7 @@ public final class Chronicle implements FailoverObserver {
   public void up() {
     if (!crisis.isQuiet()) {
       crisis(What.UP_AGAIN, ctx.myId, "");
-      if (primary.activeFailover().isEmpty()) {
+      if (primary.isIdle()) {
         close("the master answers again");
       }
     }
@@ -176,7 +176,7 @@ public final class Chronicle implements FailoverObserver {
 
   @Override
   public void voted(String candidate, Epoch in) {
-    if (primary.activeFailover().isPresent()) {
+    if (!primary.isIdle()) {
       note(What.VOTED, candidate, "epoch " + in + ", while this failover goes on");
       return;
     }
@@ -310,7 +310,7 @@ public final class Chronicle implements FailoverObserver {
 
   /** The node that this supervisor has made the primary, while replicas are still pointed at it. */
   private Optional<DataNode> announcedHere() {
-    return open && primary.failover() instanceof Reconfiguring r && r.fenced()
+    return open && primary.failover() instanceof Reconfiguring r && r.formerDemoted()
         ? Optional.of(r.promoted())
         : Optional.empty();
   }

@@ -35,7 +35,7 @@ record Life(
         node.infoAskedAt(),
         node.info().keys(),
         Handover.silences(node.primary, node)
-            && !(node.primary.handover instanceof Handover.Pausing));
+            && !(node.primary.handover() instanceof Handover.Pausing));
   }
 
   /** The same life, heard again. */

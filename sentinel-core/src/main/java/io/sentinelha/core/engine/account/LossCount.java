@@ -50,7 +50,7 @@ record LossCount(
   static LossCount begin(WatchedPrimary primary, Endpoint successor, Lives lives, long now) {
     DataNode former = primary.node();
     Life life = lives.endedFor(primary, successor);
-    boolean isHeld = life.isHeld() && primary.handover instanceof Handover.Promoting;
+    boolean isHeld = life.isHeld() && primary.handover() instanceof Handover.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
     return of(former, successor, life)
         .heard(lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);

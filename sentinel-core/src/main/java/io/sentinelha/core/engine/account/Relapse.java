@@ -80,7 +80,7 @@ final class Relapse {
             .anyMatch(r -> !r.isDown() && r.info().history().map(History::id).equals(had.stream()));
     boolean isKept =
         primary.replicas().stream().anyMatch(r -> r.info().refusesEmpty() || r.info().keepsMore());
-    boolean isQuiet = !primary.isDown() && primary.activeFailover().isEmpty();
+    boolean isQuiet = !primary.isDown() && primary.isIdle();
     return !isHeld || (isQuiet && !isKept && Times.passed(ctx.now, since, SETTLED_MILLIS));
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.failover;
 
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.context.Agenda;
@@ -58,7 +59,7 @@ public final class Affirmation {
   /** Sees to it that nobody follows nobody for long. */
   public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
     if (!primary.settings.isLossless()
-        || primary.failover() != Failover.IDLE
+        || !primary.isIdle()
         || primary.isDown()
         || primary.isObjectivelyDown()) {
       return;
@@ -71,7 +72,7 @@ public final class Affirmation {
           takeBack(ctx, primary, replica);
         } else if (agenda.due(ctx.now, since + PATIENCE_MILLIS + othersFirst(ctx, primary))
             && isWellForAWhile(ctx, primary.node(), agenda)
-            && primary.failover() == Failover.IDLE
+            && primary.isIdle()
             && ctx.mayLead()) {
           replica.cutOff.seenTo(ctx.now);
           Lossless.learnOf(ctx, primary, replica.cutOff.reported());
@@ -112,21 +113,15 @@ public final class Affirmation {
   }
 
   static void stand(Context ctx, WatchedPrimary primary) {
-    primary.switchover =
-        Optional.of(
-            new SwitchoverOrder(
-                0,
-                Optional.of(primary.node().address),
-                ctx.now + ELECTION_MILLIS,
-                ELECTION_MILLIS));
     ctx.announce(Notices.primary(Level.WARNING, "+affirm-master", primary));
-    Election.stand(ctx, primary, true);
+    Optional<Endpoint> master = Optional.of(primary.node().address);
+    Election.stand(
+        ctx, primary, new SwitchoverOrder(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
   }
 
   /** Whether the present primary stands for election itself. */
-  static boolean isMeant(WatchedPrimary primary) {
-    return primary
-        .switchover
+  static boolean isMeant(WatchedPrimary primary, Optional<SwitchoverOrder> switchover) {
+    return switchover
         .filter(order -> order.to().equals(Optional.of(primary.node().address)))
         .isPresent();
   }
@@ -151,8 +146,7 @@ public final class Affirmation {
   /** A majority agreed: the configuration is new, and names the same primary. */
   static void won(Context ctx, WatchedPrimary primary, Selecting selecting) {
     affirm(ctx, primary, selecting);
-    primary.switchover = Optional.empty();
-    primary.enter(Failover.IDLE);
+    primary.advance(selecting.abort());
     primary.candidacy.crisisOver();
     primary.observer.aborted("the master stays, in a newer epoch");
   }

@@ -10,9 +10,9 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.SwitchoverOrder;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
@@ -38,7 +38,7 @@ public final class Election {
 
   public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
     primary.isHeldBack &= primary.isObjectivelyDown();
-    if (primary.failover() == Failover.IDLE
+    if (primary.isIdle()
         && primary.isObjectivelyDown()
         && !Restraints.holdBack(ctx, primary, agenda)) {
       long timeout = primary.settings.failoverTimeoutMillis();
@@ -51,7 +51,7 @@ public final class Election {
     }
     if (primary.failover() instanceof Electing electing) {
       advance(ctx, primary, electing, agenda);
-      if (primary.failover() == Failover.IDLE) {
+      if (primary.isIdle()) {
         agenda.at(ctx.now); // The next candidacy has a moment of its own.
       }
     }
@@ -72,18 +72,33 @@ public final class Election {
   }
 
   /**
-   * Begins a failover by standing for election in it.
+   * Starts the election of a failover.
    *
-   * @param forced by an operator: no other vote is needed, unless it is a {@link Switchover}
+   * @param forced by an operator: only a lossless group needs other votes then
    */
   static void stand(Context ctx, WatchedPrimary primary, boolean forced) {
+    stand(ctx, primary, forced, primary.failover().switchover());
+  }
+
+  /** Starts the election of a switchover, which always needs a majority. */
+  static void stand(Context ctx, WatchedPrimary primary, SwitchoverOrder switchover) {
+    stand(ctx, primary, true, Optional.of(switchover));
+  }
+
+  private static void stand(
+      Context ctx, WatchedPrimary primary, boolean forced, Optional<SwitchoverOrder> switchover) {
+    if (!(primary.failover() instanceof Failover.Idle idle)) {
+      throw new AssertionError("cannot start an election in " + primary.failover());
+    }
     List<Effect> words = new ArrayList<>();
-    boolean alone = forced && !primary.needsVotesWhenOrdered();
+    boolean alone = forced && switchover.isEmpty() && !primary.needsVotesWhenOrdered();
     Epoch epoch = epochToStandIn(ctx, primary, alone, words);
     words.add(new Effect.Announce(Notices.primary(Level.WARNING, "+try-failover", primary)));
     primary.candidacy.started();
     primary.replicas().forEach(DataNode::wantInfo);
-    openBallot(ctx, primary, epoch, forced, ctx.now, words);
+    Ballot ballot = voteForSelf(ctx, primary, epoch, words);
+    Failover.Attempt attempt = new Failover.Attempt(epoch, forced, switchover);
+    primary.advance(idle.toElecting(attempt, ctx.now, ballot, primary.votedVersion));
     primary.observer.stood(epoch, forced);
   }
 
@@ -108,19 +123,12 @@ public final class Election {
     return ctx.currentEpoch;
   }
 
-  private static void openBallot(
-      Context ctx,
-      WatchedPrimary primary,
-      Epoch epoch,
-      boolean forced,
-      long since,
-      List<Effect> words) {
+  private static Ballot voteForSelf(
+      Context ctx, WatchedPrimary primary, Epoch epoch, List<Effect> words) {
     long version = primary.vote(primary.votes.request(ctx.myId, epoch, ctx.currentEpoch));
     words.add(new Effect.Announce(Notices.vote(primary, ctx.myId, epoch)));
-    Ballot ballot =
-        Ballot.open(epoch, primary.voters(), primary.settings.quorum()).with(ctx.myId, ctx.myId);
     ctx.durability.whenSafe(version, words);
-    primary.enter(new Electing(epoch, forced, since, ballot, version, Times.NEVER));
+    return Ballot.open(epoch, primary.voters(), primary.settings.quorum()).with(ctx.myId, ctx.myId);
   }
 
   private static void advance(
@@ -146,8 +154,10 @@ public final class Election {
       standAgain(ctx, primary, electing);
       return;
     }
-    Electing asking = electing.asking() == Times.NEVER ? electing.askingSince(ctx.now) : electing;
-    primary.enter(asking);
+    Electing asking =
+        electing.asking() == Times.NEVER
+            ? primary.advance(electing.askingSince(ctx.now))
+            : electing;
     settle(ctx, primary, asking, agenda);
   }
 
@@ -163,7 +173,8 @@ public final class Election {
   private static void standAgain(Context ctx, WatchedPrimary primary, Electing electing) {
     List<Effect> words = new ArrayList<>();
     Epoch epoch = epochToStandIn(ctx, primary, false, words);
-    openBallot(ctx, primary, epoch, electing.forced(), electing.since(), words);
+    Ballot ballot = voteForSelf(ctx, primary, epoch, words);
+    primary.advance(electing.inEpoch(epoch, ballot, primary.votedVersion));
     primary.observer.stoodAgain(epoch);
   }
 
@@ -174,9 +185,9 @@ public final class Election {
       case WON -> win(ctx, primary, electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
-        giveUp(ctx, primary);
+        Optional<SwitchoverOrder> switchover = giveUp(ctx, primary);
         primary.observer.lostTo(winner);
-        Switchover.failed(ctx, primary, "another supervisor leads a failover");
+        Switchover.failed(ctx, primary, switchover, "another supervisor leads a failover");
         primary.candidacy.leaveTo(winner, ctx.now);
       }
       case SPLIT -> {
@@ -243,14 +254,14 @@ public final class Election {
   }
 
   private static void notElected(Context ctx, WatchedPrimary primary, String why) {
-    giveUp(ctx, primary);
+    Optional<SwitchoverOrder> switchover = giveUp(ctx, primary);
     primary.observer.aborted(why);
-    Switchover.failed(ctx, primary, why);
+    Switchover.failed(ctx, primary, switchover, why);
   }
 
-  private static void giveUp(Context ctx, WatchedPrimary primary) {
+  private static Optional<SwitchoverOrder> giveUp(Context ctx, WatchedPrimary primary) {
     ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-not-elected", primary));
-    primary.enter(Failover.IDLE);
+    return primary.abortFailover();
   }
 
   private static void win(Context ctx, WatchedPrimary primary, Electing electing) {
@@ -261,8 +272,7 @@ public final class Election {
       return;
     }
     ctx.announce(Notices.primary(Level.WARNING, "+failover-state-select-slave", primary));
-    primary.enter(
-        new Failover.Selecting(electing.epoch(), electing.forced(), ctx.now, electing.since()));
+    primary.advance(electing.toSelecting(ctx.now));
   }
 
   /** A peer told us its vote. */
@@ -270,7 +280,7 @@ public final class Election {
     if (primary.failover() instanceof Electing electing && electing.epoch().equals(epoch)) {
       // A voter that joined since the beginning counts, and raises the majority before it does.
       Ballot ballot = electing.ballot().among(primary.voters());
-      primary.enter(electing.withBallot(ballot.with(voter, candidate)));
+      primary.advance(electing.withBallot(ballot.with(voter, candidate)));
     }
   }
 
@@ -285,9 +295,9 @@ public final class Election {
             || primary.failover() instanceof Failover.Selecting
             || primary.failover() instanceof Failover.Ordering;
     if (reversible) {
-      if (primary.switchover.isPresent()) {
+      if (primary.failover().switchover().isPresent()) {
         // A server has one pause for all: ending ours would end the other's. It runs out by itself.
-        primary.handover = Handover.NONE;
+        primary.endDrain();
       }
       notElected(ctx, primary, "gave way to another candidate, in epoch " + later);
     }

@@ -41,12 +41,13 @@ public final class Lossless {
     long epoch = selecting.epoch().value();
     long since =
         primary
-            .switchover
+            .failover()
+            .switchover()
             .map(order -> order.until() - order.millis() / 2)
             .orElse(selecting.since());
     boolean late =
         agenda.due(ctx.now, since + PATIENCE_MILLIS) && !CatchUp.hasTime(ctx, primary, selecting);
-    if (late && selecting.forced() && primary.switchover.isEmpty()) {
+    if (late && selecting.forced() && primary.failover().switchover().isEmpty()) {
       return true; // A switchover loses nothing, or does not take place.
     }
     if (late) {

@@ -35,7 +35,7 @@ public final class PlannedFailover {
   private static void pause(Context ctx, WatchedPrimary primary, DataNode node, long millis) {
     if (node.link.canSend(1)) {
       boolean mustFollow =
-          primary.handover instanceof Pausing pausing && mustLoseNothing(primary, pausing);
+          primary.handover() instanceof Pausing pausing && mustLoseNothing(primary, pausing);
       node.link.send(
           ctx,
           new Request.PauseWrites(millis, false, mustFollow),
@@ -44,7 +44,7 @@ public final class PlannedFailover {
   }
 
   private static boolean mustLoseNothing(WatchedPrimary primary, Pausing pausing) {
-    return pausing.requestId() != 0 || primary.switchover.isPresent();
+    return pausing.requestId() != 0 || primary.failover().switchover().isPresent();
   }
 
   /** An operator ordered a failover, which takes place whether the primary can pause or not. */
@@ -56,7 +56,7 @@ public final class PlannedFailover {
       Election.stand(ctx, primary, true);
       return;
     }
-    primary.handover = new Pausing(node, 0, ctx.now);
+    primary.beginDrain(0);
     pause(ctx, primary, node, pauseMillis(primary));
   }
 
@@ -67,7 +67,7 @@ public final class PlannedFailover {
       refuse(ctx, primary, requestId, "it cannot be reached");
       return;
     }
-    primary.handover = new Pausing(node, requestId, ctx.now);
+    primary.beginDrain(requestId);
     pause(ctx, primary, node, pauseMillis(primary));
   }
 
@@ -76,21 +76,21 @@ public final class PlannedFailover {
    * the first call has the primary pause.
    */
   static boolean isComplete(Context ctx, WatchedPrimary primary) {
-    if (primary.handover == Handover.NONE) {
-      primary.handover = new Pausing(primary.node(), 0, ctx.now);
+    if (primary.handover() == Handover.NONE) {
+      primary.beginDrain(0);
       pause(ctx, primary, primary.node(), pauseMillis(primary));
     }
-    return primary.handover instanceof Promoting;
+    return primary.handover() instanceof Promoting;
   }
 
   private static void refuse(Context ctx, WatchedPrimary primary, long requestId, String why) {
-    primary.handover = Handover.NONE;
-    if (primary.switchover.isPresent()) {
+    primary.endDrain();
+    if (primary.failover().switchover().isPresent()) {
       abort(ctx, primary, "the master cannot pause writes: " + why);
       return;
     }
     if (requestId == 0) {
-      if (primary.activeFailover().isEmpty()) {
+      if (primary.isIdle()) {
         Election.stand(ctx, primary, true);
         primary.touch();
       }
@@ -109,7 +109,7 @@ public final class PlannedFailover {
   /** A node answered a request to pause, or to go on. */
   public static void answered(Context ctx, DataNode node, Optional<String> error) {
     WatchedPrimary primary = node.primary;
-    if (!(primary.handover instanceof Pausing pausing) || pausing.from() != node) {
+    if (!(primary.handover() instanceof Pausing pausing) || pausing.from() != node) {
       return;
     }
     if (error.isPresent()) {
@@ -118,7 +118,7 @@ public final class PlannedFailover {
       return;
     }
     boolean must = mustLoseNothing(primary, pausing);
-    primary.handover = new CatchingUp(node, pausing.since(), -1, must);
+    primary.advanceDrain(pausing.toCatchingUp(must));
     if (pausing.requestId() != 0) {
       ctx.answer(pausing.requestId(), Reply.OK);
     }
@@ -128,26 +128,22 @@ public final class PlannedFailover {
 
   /** A node reported. What the primary says now was asked behind the pause: no write follows. */
   public static void reported(DataNode node) {
-    if (node.primary.handover instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
-      node.info()
-          .history()
-          .ifPresent(
-              own ->
-                  node.primary.handover = new CatchingUp(node, c.since(), own.offset(), c.must()));
+    if (node.primary.handover() instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
+      node.info().history().ifPresent(own -> node.primary.advanceDrain(c.withGoal(own.offset())));
     }
   }
 
   public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
-    if (primary.handover instanceof Pausing pausing) {
+    if (primary.handover() instanceof Pausing pausing) {
       long patience = pausing.requestId() == 0 ? patienceMillis(primary) : pauseMillis(primary);
       boolean late = agenda.due(ctx.now, pausing.since() + patience);
       if (late || !pausing.from().link.isOpen()) {
         end(ctx, primary, pausing.from()); // It may have heard all the same.
         refuse(ctx, primary, pausing.requestId(), "it does not answer");
       }
-    } else if (primary.handover instanceof CatchingUp waiting) {
+    } else if (primary.handover() instanceof CatchingUp waiting) {
       catchUp(ctx, primary, waiting, agenda);
-    } else if (primary.handover instanceof Promoting promoting) {
+    } else if (primary.handover() instanceof Promoting promoting) {
       hold(ctx, primary, promoting, agenda);
     }
   }
@@ -158,24 +154,27 @@ public final class PlannedFailover {
     boolean undisturbed =
         waiting.from() == primary.node()
             && waiting.from().link.isOpen()
-            && (primary.activeFailover().isEmpty() || primary.failover() instanceof Selecting);
+            && (primary.isIdle() || primary.failover() instanceof Selecting);
     boolean isPaused = ctx.now < waiting.since() + pauseMillis(primary);
     boolean isComplete =
         isPaused && waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
     if (undisturbed && (isComplete || (late && !waiting.must()))) {
       // The pause begins anew: it must last until the former primary follows.
-      primary.handover = new Promoting(waiting.from(), ctx.now);
+      primary.advanceDrain(waiting.toPromoting(ctx.now));
       pause(ctx, primary, waiting.from(), pauseMillis(primary));
-      if (primary.switchover.isEmpty()) {
+      if (primary.failover().switchover().isEmpty()) {
+        if (primary.failover() instanceof Selecting automatic) {
+          primary.advance(automatic.abort()); // The forced failover replaces it.
+        }
         Election.stand(ctx, primary, true);
       }
     } else if (late || !undisturbed) {
       end(ctx, primary, waiting.from());
-      if (primary.switchover.isPresent()) {
+      if (primary.failover().switchover().isPresent()) {
         abort(ctx, primary, "the replica did not get all writes in time");
       } else if (waiting.must()) {
         ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-master-timeout", primary));
-      } else if (primary.activeFailover().isEmpty()) {
+      } else if (primary.isIdle()) {
         Election.stand(ctx, primary, true);
       }
     }
@@ -194,13 +193,13 @@ public final class PlannedFailover {
   /** Renews the pause until the failover has come to the former primary, or to nothing. */
   private static void hold(
       Context ctx, WatchedPrimary primary, Promoting promoting, Agenda agenda) {
-    boolean follows = primary.failover() instanceof Reconfiguring r && r.fenced();
-    if (follows || primary.activeFailover().isEmpty()) {
+    boolean follows = primary.failover() instanceof Reconfiguring r && r.formerDemoted();
+    if (follows || primary.isIdle()) {
       end(ctx, primary, promoting.from());
     } else if (hasLapsed(ctx, primary)) {
       Promotion.takeBack(ctx, primary);
     } else if (agenda.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
-      primary.handover = new Promoting(promoting.from(), ctx.now);
+      primary.advanceDrain(promoting.renewed(ctx.now));
       pause(ctx, primary, promoting.from(), pauseMillis(primary));
     }
   }
@@ -210,32 +209,32 @@ public final class PlannedFailover {
    * can still be taken back. The primary may have taken writes that the replica lacks.
    */
   static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
-    return primary.switchover.isPresent()
+    return primary.failover().switchover().isPresent()
         && !(primary.failover() instanceof Reconfiguring)
-        && primary.handover instanceof Promoting promoting
+        && primary.handover() instanceof Promoting promoting
         && ctx.now >= promoting.pausedAt() + pauseMillis(primary);
   }
 
   /** Writes go on, whatever they were waiting for. */
   static void stop(Context ctx, WatchedPrimary primary) {
-    if (primary.handover instanceof Pausing pausing) {
+    if (primary.handover() instanceof Pausing pausing) {
       end(ctx, primary, pausing.from());
-    } else if (primary.handover instanceof CatchingUp waiting) {
+    } else if (primary.handover() instanceof CatchingUp waiting) {
       end(ctx, primary, waiting.from());
-    } else if (primary.handover instanceof Promoting promoting) {
+    } else if (primary.handover() instanceof Promoting promoting) {
       end(ctx, primary, promoting.from());
     }
   }
 
   private static void end(Context ctx, WatchedPrimary primary, DataNode from) {
-    primary.handover = Handover.NONE;
+    primary.endDrain();
     pause(ctx, primary, from, 0);
   }
 
   /** The primary is not watched any more: whoever waits is told. */
   public static void cancel(Context ctx, WatchedPrimary primary) {
-    Switchover.failed(ctx, primary, "it is not watched any more");
-    if (primary.handover instanceof Pausing pausing && pausing.requestId() != 0) {
+    Switchover.failed(ctx, primary, primary.failover().switchover(), "it is not watched any more");
+    if (primary.handover() instanceof Pausing pausing && pausing.requestId() != 0) {
       refuse(ctx, primary, pausing.requestId(), "it is not watched any more");
     }
   }

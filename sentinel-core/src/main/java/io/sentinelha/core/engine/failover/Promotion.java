@@ -16,6 +16,7 @@ import io.sentinelha.core.engine.model.Failover.Ordering;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.SwitchoverOrder;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +39,9 @@ public final class Promotion {
 
   private static void step(Context ctx, WatchedPrimary primary, Agenda agenda) {
     if (primary.failover() instanceof Selecting selecting) {
-      if (Affirmation.isMeant(primary)) {
+      if (Affirmation.isMeant(primary, selecting.switchover())) {
         Affirmation.won(ctx, primary, selecting);
-      } else if (primary.switchover.isEmpty()) {
+      } else if (primary.failover().switchover().isEmpty()) {
         select(ctx, primary, selecting, agenda);
       } else if (PlannedFailover.isComplete(ctx, primary)
           && Lossless.isReady(ctx, primary, selecting, agenda)) {
@@ -151,7 +152,7 @@ public final class Promotion {
     primary.observer.selected(chosen);
     ctx.announce(Notices.node(Level.WARNING, "+selected-slave", primary, chosen));
     ctx.announce(Notices.node(Level.NOTICE, "+failover-state-send-slaveof-noone", primary, chosen));
-    primary.enter(new Ordering(selecting.epoch(), selecting.forced(), ctx.now, chosen));
+    primary.advance(selecting.toOrdering(chosen, ctx.now));
   }
 
   /** Whether a leader could do anything at this moment. */
@@ -198,8 +199,7 @@ public final class Promotion {
     if (chosen.link.canSend(1)) {
       sendPromotion(ctx, primary, chosen, false);
       ctx.announce(Notices.node(Level.NOTICE, "+failover-state-wait-promotion", primary, chosen));
-      primary.enter(
-          new AwaitingPromotion(ordering.epoch(), ordering.forced(), ctx.now, chosen, false));
+      primary.advance(ordering.toAwaitingPromotion(ctx.now));
     } else if (isLost(ctx, primary, chosen, ordering.since(), agenda)) {
       abort(
           ctx,
@@ -232,7 +232,7 @@ public final class Promotion {
         return;
       }
       sendPromotion(ctx, primary, node, true);
-      primary.enter(new AwaitingPromotion(a.epoch(), a.forced(), a.since(), node, true));
+      primary.advance(a.retriedPlain());
       return;
     }
     if (primary.failover() instanceof AwaitingPromotion a
@@ -266,7 +266,7 @@ public final class Promotion {
   private static void await(
       Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting, Agenda agenda) {
     if (isLost(ctx, primary, awaiting.chosen(), awaiting.since(), agenda)) {
-      if (primary.switchover.isPresent() && awaiting.chosen().link.canSend(1)) {
+      if (primary.failover().switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
         Repointing.point(
             ctx, primary, awaiting.chosen(), primary.node().address); // It may have obeyed.
       }
@@ -284,7 +284,8 @@ public final class Promotion {
   private static boolean isLost(
       Context ctx, WatchedPrimary primary, DataNode chosen, long since, Agenda agenda) {
     long timeout = primary.settings.failoverTimeoutMillis();
-    long most = primary.switchover.map(s -> Math.min(timeout, s.millis())).orElse(timeout);
+    long most =
+        primary.failover().switchover().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
     boolean tooLong = agenda.due(ctx.now, since + most + 1);
     return chosen.isDown() || tooLong;
   }
@@ -295,10 +296,10 @@ public final class Promotion {
       primary.activeFailover().ifPresent(stage -> Affirmation.nobodyElse(ctx, primary, stage));
     }
     primary.nodes().forEach(node -> node.beingPromoted(false));
-    primary.enter(Failover.IDLE);
+    Optional<SwitchoverOrder> switchover = primary.abortFailover();
     primary.observer.aborted(why);
     primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
-    Switchover.failed(ctx, primary, why);
+    Switchover.failed(ctx, primary, switchover, why);
   }
 
   /** Gives a switchover up whose pause has ended. */
@@ -320,8 +321,7 @@ public final class Promotion {
     DataNode promoted = awaiting.chosen();
     primary.configEpoch = awaiting.epoch();
     long version = primary.touchDurable();
-    primary.enter(
-        new Reconfiguring(awaiting.epoch(), awaiting.forced(), ctx.now, promoted, version, false));
+    primary.advance(awaiting.toReconfiguring(version, ctx.now));
     ctx.announce(Notices.node(Level.WARNING, "+promoted-slave", primary, promoted));
     Notices.reconfiguration(ctx, primary, true, primary.node().address, promoted.address)
         .ifPresent(script -> ctx.durability.whenSafe(version, List.of(script)));

@@ -44,14 +44,14 @@ public final class Repointing {
       undone(ctx, primary, stage);
       return;
     }
-    if (!stage.fenced()) {
+    if (!stage.formerDemoted()) {
       if (isWorthTellingFirst(ctx, primary, stage, agenda)
           || (!timeIsUp && Standby.mayHaveUndone(ctx, primary, stage))
           || !Affirmation.isConfirmed(ctx, primary)) {
         return;
       }
       primary.observer.saved();
-      fenceFormer(ctx, primary, stage);
+      demoteFormer(ctx, primary, stage);
       return; // The stage is entered anew and looked at again.
     }
     expire(ctx, primary, agenda);
@@ -89,7 +89,7 @@ public final class Repointing {
    */
   private static boolean isWorthTellingFirst(
       Context ctx, WatchedPrimary primary, Reconfiguring stage, Agenda agenda) {
-    return primary.handover instanceof Handover.Promoting
+    return primary.handover() instanceof Handover.Promoting
         && !primary.opinions().stream().allMatch(o -> hasHeard(ctx, o, stage, agenda))
         && !agenda.due(ctx.now, stage.since() + NEWS_MILLIS);
   }
@@ -125,7 +125,7 @@ public final class Repointing {
    * The former primary is told first, if it can be told anything: each write that it still takes is
    * lost. One that hangs finds the order in its socket when it wakes.
    */
-  private static void fenceFormer(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
+  private static void demoteFormer(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     DataNode former = primary.node();
     if (former.link.canSend(1)) {
       point(ctx, primary, former, stage.promoted().address);
@@ -135,7 +135,7 @@ public final class Repointing {
       String at = " @ " + primary.name + " " + Notices.words(ctx.spoken(stage.promoted().address));
       ctx.announce(new Notice(Level.NOTICE, "+convert-to-slave", subject + at));
     }
-    primary.enter(stage.withFormerFenced());
+    primary.advance(stage.withFormerDemoted());
   }
 
   /** A replica that made no progress for long is counted as done, so that the others go on. */
@@ -152,7 +152,8 @@ public final class Repointing {
   }
 
   private static void pointMore(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
-    boolean allAtOnce = primary.switchover.isPresent(); // They have everything: none copies it.
+    boolean allAtOnce =
+        primary.failover().switchover().isPresent(); // They have everything: none copies it.
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
@@ -229,7 +230,8 @@ public final class Repointing {
     Endpoint to = stage.promoted().address;
     ctx.announce(Notices.switched(primary, from, to));
     primary.observer.switched(to);
-    Switchover.ended(ctx, primary);
+    Switchover.ended(ctx, stage);
+    primary.advance(stage.finish());
     primary.moveTo(to);
     primary.node().confirmedAsMaster(); // It said so when it was promoted.
   }

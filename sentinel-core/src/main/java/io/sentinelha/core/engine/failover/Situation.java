@@ -94,11 +94,12 @@ public final class Situation {
    * Whether the usual choice in a planned failover lacks writes, and will not get them any more.
    */
   private static boolean wouldLoseWrites(WatchedPrimary primary, Circumstances usual) {
-    return primary.handover != Handover.NONE
+    return primary.handover() != Handover.NONE
         && ReplicaSelection.select(List.copyOf(primary.replicas()), usual)
             .filter(
                 best ->
-                    !best.info().replicationUp() || primary.handover instanceof Handover.Promoting)
+                    !best.info().replicationUp()
+                        || primary.handover() instanceof Handover.Promoting)
             .filter(
                 best ->
                     primary.replicas().stream()

@@ -41,25 +41,25 @@ public final class Standby {
   /** This supervisor voted for the failover of a primary that it finds well. */
   static void begin(WatchedPrimary primary, String leader, Epoch epoch) {
     if (!primary.settings.isLossless()) {
-      primary.standby = Optional.of(new SwitchoverVote(leader, epoch, primary.node().address));
+      primary.beginStandby(leader, epoch);
     }
   }
 
   public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
-    if (primary.standby.isEmpty()) {
+    if (primary.standby().isEmpty()) {
       return;
     }
-    SwitchoverVote vote = primary.standby.get();
+    SwitchoverVote vote = primary.standby().get();
     boolean isOutdated =
         !primary.votes.epoch().equals(vote.epoch())
             || primary.configEpoch.isAfter(vote.epoch())
             || ctx.now > primary.votedAt + LONGEST_MILLIS;
     if (isOutdated) {
-      primary.standby = Optional.empty();
+      primary.endStandby();
       return;
     }
     agenda.at(ctx.now + LOOK_MILLIS);
-    if (primary.failover() != Failover.IDLE || primary.isDown()) {
+    if (!primary.isIdle() || primary.isDown()) {
       return;
     }
     if (primary.configEpoch.equals(vote.epoch())) {
@@ -77,7 +77,7 @@ public final class Standby {
     boolean isInTime =
         primary.votes.epoch().equals(stage.epoch())
             && ctx.now <= primary.votedAt + PlannedFailover.pauseMillis(primary) / 2;
-    if (primary.switchover.isEmpty() || isInTime) {
+    if (primary.failover().switchover().isEmpty() || isInTime) {
       return false;
     }
     long knowing =
@@ -118,7 +118,7 @@ public final class Standby {
   private static void finish(Context ctx, WatchedPrimary primary, SwitchoverVote vote) {
     Optional<DataNode> found = primary.replica(vote.from());
     if (found.isEmpty() || found.get().isDown() || hasFollowed(primary, found.get())) {
-      primary.standby = Optional.empty();
+      primary.endStandby();
       return;
     }
     DataNode former = found.get();
@@ -131,7 +131,7 @@ public final class Standby {
           .filter(n -> n.info().receivedAt() < due)
           .forEach(DataNode::wantInfo);
     } else if (primary.node().role().reported() == Role.PRIMARY && former.link.canSend(1)) {
-      primary.standby = Optional.empty();
+      primary.endStandby();
       Repointing.point(ctx, primary, former, primary.node().address);
       ctx.announce(Notices.node(Level.NOTICE, "+convert-to-slave", primary, former));
     }

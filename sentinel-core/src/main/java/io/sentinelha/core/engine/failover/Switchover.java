@@ -65,9 +65,9 @@ public final class Switchover {
       Optional<Endpoint> to,
       long millis,
       String words) {
-    primary.switchover = Optional.of(new SwitchoverOrder(requestId, to, ctx.now + millis, millis));
+
     ctx.announce(Notices.primary(Level.WARNING, "+switchover", primary, words));
-    Election.stand(ctx, primary, true);
+    Election.stand(ctx, primary, new SwitchoverOrder(requestId, to, ctx.now + millis, millis));
     primary.touch();
   }
 
@@ -101,7 +101,7 @@ public final class Switchover {
   /** The replica that is to be promoted; the best one unless one was asked for. */
   static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
     Circumstances circumstances = Situation.of(ctx, primary);
-    Optional<Endpoint> to = primary.switchover.flatMap(SwitchoverOrder::to);
+    Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverOrder::to);
     return to.isEmpty()
         ? ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances)
         : to.flatMap(primary::replica).filter(r -> ReplicaSelection.isFit(r, circumstances));
@@ -109,16 +109,17 @@ public final class Switchover {
 
   /** Tells whoever waits, and sees to it that writes go on in time. */
   public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
-    if (primary.switchover.isEmpty()) {
+    if (primary.failover().switchover().isEmpty()) {
       return;
     }
-    SwitchoverOrder order = primary.switchover.get();
+    SwitchoverOrder order = primary.failover().switchover().get();
     Failover stage = primary.failover();
-    if (stage == Failover.IDLE) {
-      failed(ctx, primary, "another failover or a reset came first");
-    } else if (stage instanceof Reconfiguring r && r.fenced() && order.requestId() != 0) {
+    if (stage instanceof Failover.Idle interrupted) {
+      primary.advance(interrupted.withoutSwitchover());
+      failed(ctx, primary, interrupted.switchover(), "another failover or a reset came first");
+    } else if (stage instanceof Reconfiguring r && r.formerDemoted() && order.requestId() != 0) {
       ctx.answer(order.requestId(), Reply.OK);
-      primary.switchover = Optional.of(order.answered());
+      primary.advance(r.withSwitchoverAnswered());
     } else if (mayGoBack(stage) && agenda.due(ctx.now, order.until())) {
       Promotion.abort(
           ctx,
@@ -131,24 +132,22 @@ public final class Switchover {
   }
 
   /** It took place. With few replicas that may come before whoever waits was told. */
-  static void ended(Context ctx, WatchedPrimary primary) {
-    long requestId = primary.switchover.map(SwitchoverOrder::requestId).orElse(0L);
+  static void ended(Context ctx, Reconfiguring stage) {
+    long requestId = stage.switchover().map(SwitchoverOrder::requestId).orElse(0L);
     if (requestId != 0) {
       ctx.answer(requestId, Reply.OK);
     }
-    primary.switchover = Optional.empty();
   }
 
   private static boolean mayGoBack(Failover stage) {
     return stage instanceof Electing || stage instanceof Selecting || stage instanceof Ordering;
   }
 
-  /** It will not take place: writes go on where they were. */
-  static void failed(Context ctx, WatchedPrimary primary, String why) {
-    if (primary.switchover.isPresent()) {
-      long requestId = primary.switchover.get().requestId();
-      boolean isAffirmation = Affirmation.isMeant(primary);
-      primary.switchover = Optional.empty();
+  /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
+  static void failed(
+      Context ctx, WatchedPrimary primary, Optional<SwitchoverOrder> ended, String why) {
+    if (ended.isPresent()) {
+      long requestId = ended.get().requestId();
       PlannedFailover.stop(ctx, primary);
       primary.candidacy.crisisOver(); // If the primary dies now, nothing keeps this one waiting.
       if (requestId != 0) {
@@ -156,7 +155,7 @@ public final class Switchover {
             isOutOfReach(primary) ? "the master does not answer" : "writes go on as before";
         ctx.answer(requestId, new Reply.Refused("ABORTED " + why + "; " + since));
       }
-      if (!isAffirmation) {
+      if (!Affirmation.isMeant(primary, ended)) {
         aborted(ctx, primary, why);
       }
     }

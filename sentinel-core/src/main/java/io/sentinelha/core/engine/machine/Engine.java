@@ -366,7 +366,7 @@ public final class Engine {
     boolean matters =
         wasDown
             || primary.isDown()
-            || primary.activeFailover().isPresent()
+            || !primary.isIdle()
             || link.isCrowded(); // Something may have waited for room.
     if (matters) {
       primary.touch();

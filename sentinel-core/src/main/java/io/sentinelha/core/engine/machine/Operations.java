@@ -205,7 +205,7 @@ final class Operations {
   }
 
   private static boolean isBusy(WatchedPrimary primary) {
-    return primary.activeFailover().isPresent() || primary.handover != Handover.NONE;
+    return !primary.isIdle() || primary.handover() != Handover.NONE;
   }
 
   void pauseFailovers(Event.PauseFailovers order) {

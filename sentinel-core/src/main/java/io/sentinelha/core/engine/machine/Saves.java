@@ -54,7 +54,7 @@ final class Saves {
         primary.quietUntil = was == null ? Times.NEVER : whenToTell(primary, was.address());
         primary.wantHello();
         primary.touch();
-      } else if (primary.activeFailover().isPresent()) {
+      } else if (!primary.isIdle()) {
         primary.touch(); // It may be what the failover waits for.
       }
     }

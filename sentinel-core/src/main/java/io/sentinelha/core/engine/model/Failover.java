@@ -3,24 +3,25 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
+import java.util.Optional;
 
 /**
- * The stage that this supervisor's own failover of one primary is in. Each stage knows when it
- * began and what the next one needs.
+ * The stage of this supervisor's own failover or switchover of one master. Each stage offers the
+ * transitions to its legal successors, which {@link WatchedPrimary#advance} applies.
  *
  * <pre>
  * Idle → Electing → Selecting → Ordering → AwaitingPromotion → Reconfiguring → Idle
  *            └───────────┴──────────┴──────────────┴─ abort ──────────────────→ Idle
  * </pre>
  *
- * <p>Once the promotion is confirmed there is no way back: the primary has moved.
+ * <p>A confirmed promotion cannot be aborted. A newer configuration or a reset interrupts any
+ * stage.
  *
- * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
- * and none without a clause, because the compiler's own order depends on who names them.
+ * <p>Checkpoints number the stages in the order of the {@code permits} clauses.
  */
 public sealed interface Failover permits Failover.Active, Failover.Idle {
 
-  Failover IDLE = new Idle();
+  Idle IDLE = new Idle(Optional.empty());
 
   /** The name in the {@code failover-state} field. */
   String wireName();
@@ -28,8 +29,23 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
   /** When this stage began. */
   long since();
 
-  /** Nothing is going on here. */
-  record Idle() implements Failover {
+  /** Present if this is a switchover. */
+  Optional<SwitchoverOrder> switchover();
+
+  /**
+   * What all stages of one failover share.
+   *
+   * @param epoch also the version of the configuration that the failover will produce
+   * @param forced the failover was requested, so the master need not be down
+   */
+  record Attempt(Epoch epoch, boolean forced, Optional<SwitchoverOrder> switchover) {}
+
+  /**
+   * No failover is in progress.
+   *
+   * @param switchover one that was interrupted, until its failure has been reported
+   */
+  record Idle(Optional<SwitchoverOrder> switchover) implements Failover {
     @Override
     public String wireName() {
       return "none";
@@ -39,91 +55,153 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     public long since() {
       return Times.NEVER;
     }
+
+    public Transition<Electing> toElecting(Attempt attempt, long now, Ballot ballot, long ownVote) {
+      return new Transition<>(this, new Electing(attempt, now, ballot, ownVote, Times.NEVER));
+    }
+
+    public Transition<Idle> withoutSwitchover() {
+      return new Transition<>(this, IDLE);
+    }
   }
 
-  /** A stage of a failover that is going on. */
-  sealed interface Active extends Failover
-      permits Electing, Selecting, Ordering, AwaitingPromotion, Reconfiguring {
-    /** The epoch of the failover: also the version of the configuration that it will make. */
-    Epoch epoch();
+  /** A stage of a failover in progress. */
+  sealed interface Active extends Failover permits Abortable, Reconfiguring {
+    Attempt attempt();
 
-    /** Whether an operator ordered it, so that nobody else need agree. */
-    boolean forced();
+    default Epoch epoch() {
+      return attempt().epoch();
+    }
+
+    default boolean forced() {
+      return attempt().forced();
+    }
+
+    @Override
+    default Optional<SwitchoverOrder> switchover() {
+      return attempt().switchover();
+    }
+  }
+
+  /** A stage before the promotion is confirmed. */
+  sealed interface Abortable extends Active
+      permits Electing, Selecting, Ordering, AwaitingPromotion {
+    default Transition<Idle> abort() {
+      return new Transition<>(this, IDLE);
+    }
   }
 
   /**
-   * Asking for votes.
+   * Requesting votes.
    *
-   * @param ownVote the durable version that contains the candidate's own vote: before it is safe,
-   *     nobody hears of the candidacy
-   * @param asking since when peers are asked; NEVER before the own vote is safe
+   * @param ownVote the durable version that contains the candidate's own vote; no peer is asked
+   *     before it is saved
+   * @param asking since when peers are asked; NEVER before the own vote is saved
    */
-  record Electing(Epoch epoch, boolean forced, long since, Ballot ballot, long ownVote, long asking)
-      implements Active {
+  record Electing(Attempt attempt, long since, Ballot ballot, long ownVote, long asking)
+      implements Abortable {
     @Override
     public String wireName() {
       return "wait_start";
     }
 
-    public Electing withBallot(Ballot counted) {
-      return new Electing(epoch, forced, since, counted, ownVote, asking);
+    public Transition<Electing> withBallot(Ballot counted) {
+      return new Transition<>(this, new Electing(attempt, since, counted, ownVote, asking));
     }
 
-    public Electing askingSince(long now) {
-      return new Electing(epoch, forced, since, ballot, ownVote, now);
+    public Transition<Electing> askingSince(long now) {
+      return new Transition<>(this, new Electing(attempt, since, ballot, ownVote, now));
+    }
+
+    /** Continues the candidacy in a later epoch. */
+    public Transition<Electing> inEpoch(Epoch epoch, Ballot opened, long vote) {
+      Attempt later = new Attempt(epoch, forced(), switchover());
+      return new Transition<>(this, new Electing(later, since, opened, vote, Times.NEVER));
+    }
+
+    public Transition<Selecting> toSelecting(long now) {
+      return new Transition<>(this, new Selecting(attempt, now, since));
     }
   }
 
   /**
-   * Elected; waiting a moment for fresh reports of the replicas before one is chosen.
+   * Elected, and waiting for fresh INFO replies before a replica is chosen.
    *
-   * @param began when the failover began, which is when the replicas were asked for reports
+   * @param began when the failover began, which is when INFO was requested
    */
-  record Selecting(Epoch epoch, boolean forced, long since, long began) implements Active {
+  record Selecting(Attempt attempt, long since, long began) implements Abortable {
     @Override
     public String wireName() {
       return "select_slave";
     }
+
+    public Transition<Ordering> toOrdering(DataNode chosen, long now) {
+      return new Transition<>(this, new Ordering(attempt, now, chosen));
+    }
   }
 
-  /** Chosen; the order is not sent yet because there is no connection. */
-  record Ordering(Epoch epoch, boolean forced, long since, DataNode chosen) implements Active {
+  /** A replica is chosen; the promotion command waits for a connection to it. */
+  record Ordering(Attempt attempt, long since, DataNode chosen) implements Abortable {
     @Override
     public String wireName() {
       return "send_slaveof_noone";
     }
+
+    public Transition<AwaitingPromotion> toAwaitingPromotion(long now) {
+      return new Transition<>(this, new AwaitingPromotion(attempt, now, chosen, false));
+    }
   }
 
   /**
-   * The order is sent; the replica must say that it is a primary.
+   * The command is sent; the replica has yet to report the master role.
    *
-   * @param plain whether the order was repeated without its transaction
+   * @param plain whether the command was retried without its transaction
    */
-  record AwaitingPromotion(Epoch epoch, boolean forced, long since, DataNode chosen, boolean plain)
-      implements Active {
+  record AwaitingPromotion(Attempt attempt, long since, DataNode chosen, boolean plain)
+      implements Abortable {
     @Override
     public String wireName() {
       return "wait_promotion";
     }
+
+    public Transition<AwaitingPromotion> retriedPlain() {
+      return new Transition<>(this, new AwaitingPromotion(attempt, since, chosen, true));
+    }
+
+    public Transition<Reconfiguring> toReconfiguring(long moved, long now) {
+      return new Transition<>(this, new Reconfiguring(attempt, now, chosen, moved, false));
+    }
   }
 
   /**
-   * There is a new primary; the other replicas are being pointed at it.
+   * There is a new master, and the other nodes are being made its replicas.
    *
-   * @param moved the durable version that says where the primary is now: before it is safe, nobody
-   *     hears of it
-   * @param fenced whether the former primary was told to follow, if it could be told
+   * @param moved the durable version that names the new master, which is not published before that
+   *     version is saved
+   * @param formerDemoted whether the former master was sent REPLICAOF, if it was reachable
    */
   record Reconfiguring(
-      Epoch epoch, boolean forced, long since, DataNode promoted, long moved, boolean fenced)
+      Attempt attempt, long since, DataNode promoted, long moved, boolean formerDemoted)
       implements Active {
-    public Reconfiguring withFormerFenced() {
-      return new Reconfiguring(epoch, forced, since, promoted, moved, true);
-    }
-
     @Override
     public String wireName() {
       return "reconf_slaves";
+    }
+
+    public Transition<Reconfiguring> withFormerDemoted() {
+      return new Transition<>(this, new Reconfiguring(attempt, since, promoted, moved, true));
+    }
+
+    /** The client that requested the switchover has its reply. */
+    public Transition<Reconfiguring> withSwitchoverAnswered() {
+      Attempt answered =
+          new Attempt(epoch(), forced(), switchover().map(SwitchoverOrder::answered));
+      return new Transition<>(
+          this, new Reconfiguring(answered, since, promoted, moved, formerDemoted));
+    }
+
+    public Transition<Idle> finish() {
+      return new Transition<>(this, IDLE);
     }
   }
 }

@@ -1,17 +1,16 @@
 package io.sentinelha.core.engine.model;
 
 /**
- * A planned failover that loses no write. The primary takes none for a moment; as soon as the
- * replica that would be promoted has all of them, a failover begins like any other that an operator
- * orders, and the pause lasts until the former primary has been told to follow.
+ * The pause of writes in a planned failover. The master stops taking writes until the replica to be
+ * promoted has all of them, and stays paused until it has been demoted.
  *
  * <pre>
  * None → Pausing → CatchingUp → Promoting → None
  * </pre>
  *
- * <p>A pause ends by itself, whatever becomes of this supervisor. Where the order does not demand
- * that no write is lost, a failover begins in any case, and the pause is an attempt to lose none
- * and to spare the other replicas a full copy.
+ * <p>This runs beside the stages of {@link Failover}: a forced failover drains before its election,
+ * a switchover after it, and the pause must still be lifted when either has been interrupted. It
+ * expires on the server if this supervisor fails.
  */
 public sealed interface Handover
     permits Handover.None, Handover.Pausing, Handover.CatchingUp, Handover.Promoting {
@@ -27,7 +26,11 @@ public sealed interface Handover
    * @param requestId who waits for the answer whether it can; 0 when the failover takes place in
    *     any case
    */
-  record Pausing(DataNode from, long requestId, long since) implements Handover {}
+  record Pausing(DataNode from, long requestId, long since) implements Handover {
+    public Transition<CatchingUp> toCatchingUp(boolean must) {
+      return new Transition<>(this, new CatchingUp(from, since, -1, must));
+    }
+  }
 
   /**
    * Writes wait.
@@ -35,14 +38,26 @@ public sealed interface Handover
    * @param goal how far the primary's stream has come; -1 until it has reported again
    * @param must whether there is no failover unless a replica comes as far
    */
-  record CatchingUp(DataNode from, long since, long goal, boolean must) implements Handover {}
+  record CatchingUp(DataNode from, long since, long goal, boolean must) implements Handover {
+    public Transition<CatchingUp> withGoal(long offset) {
+      return new Transition<>(this, new CatchingUp(from, since, offset, must));
+    }
+
+    public Transition<Promoting> toPromoting(long now) {
+      return new Transition<>(this, new Promoting(from, now));
+    }
+  }
 
   /** The failover has begun. */
-  record Promoting(DataNode from, long pausedAt) implements Handover {}
+  record Promoting(DataNode from, long pausedAt) implements Handover {
+    public Transition<Promoting> renewed(long now) {
+      return new Transition<>(this, new Promoting(from, now));
+    }
+  }
 
   /** Whether that node must not be told anything that counts as a write: it would not answer. */
   static boolean silences(WatchedPrimary primary, DataNode node) {
-    Handover stage = primary.handover;
+    Handover stage = primary.handover();
     return (stage instanceof Pausing p && p.from == node)
         || (stage instanceof CatchingUp c && c.from == node)
         || (stage instanceof Promoting m && m.from == node);

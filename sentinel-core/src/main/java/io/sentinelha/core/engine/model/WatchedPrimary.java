@@ -58,14 +58,8 @@ public final class WatchedPrimary extends Sleeper {
   private final Map<String, Opinion> opinions = new LinkedHashMap<>();
   private Failover failover = Failover.IDLE;
 
-  /** A planned failover before it begins; {@link Handover#NONE} most of the time. */
-  public Handover handover = Handover.NONE;
-
-  /** An order for one that a majority must agree to, until its end. */
-  public Optional<SwitchoverOrder> switchover = Optional.empty();
-
-  /** A vote for another supervisor's switchover, until its end is seen. */
-  public Optional<SwitchoverVote> standby = Optional.empty();
+  private Handover handover = Handover.NONE;
+  private Optional<SwitchoverVote> standby = Optional.empty();
 
   /** The last order of an operator about failovers that begin by themselves. */
   public FailoverPause pause = FailoverPause.NONE;
@@ -141,8 +135,7 @@ public final class WatchedPrimary extends Sleeper {
     votedVersion = archive.number(votedVersion);
     votedAt = archive.number(votedAt);
     candidacy.pass(archive);
-    Failover stage = archive.value(Failover.class, failover);
-    failover = stage instanceof Failover.Idle ? Failover.IDLE : stage; // It is asked for by name.
+    failover = archive.value(Failover.class, failover);
     objectivelyDownSince = archive.number(objectivelyDownSince);
     guardUnsatisfied = archive.flag(guardUnsatisfied);
     durable = archive.optional(DurableState.Primary.class, durable);
@@ -152,7 +145,7 @@ public final class WatchedPrimary extends Sleeper {
     quietUntil = archive.number(quietUntil);
     lookedAt = archive.number(lookedAt);
     conductor = archive.optional(String.class, conductor);
-    switchover = archive.optional(SwitchoverOrder.class, switchover);
+
     pause = archive.value(FailoverPause.class, pause);
     pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
     movedAt = archive.number(movedAt);
@@ -223,6 +216,19 @@ public final class WatchedPrimary extends Sleeper {
     return failover;
   }
 
+  public boolean isIdle() {
+    return failover instanceof Failover.Idle;
+  }
+
+  public Handover handover() {
+    return handover;
+  }
+
+  /** This supervisor's vote for a peer's switchover, until the outcome is known. */
+  public Optional<SwitchoverVote> standby() {
+    return standby;
+  }
+
   public Optional<Failover.Active> activeFailover() {
     return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
   }
@@ -286,9 +292,41 @@ public final class WatchedPrimary extends Sleeper {
 
   // Changes.
 
-  /** Moves to another stage of the failover. */
-  public void enter(Failover stage) {
-    failover = stage;
+  /** Applies a transition that the current stage of the failover offered; returns the new stage. */
+  public <T extends Failover> T advance(Transition<T> transition) {
+    T next = transition.applyTo(failover);
+    failover = next;
+    return next;
+  }
+
+  /** Aborts the failover; returns the switchover, if it was one, for the caller to report. */
+  public Optional<SwitchoverOrder> abortFailover() {
+    if (!(failover instanceof Failover.Abortable stage)) {
+      throw new AssertionError("cannot abort " + failover);
+    }
+    advance(stage.abort());
+    return stage.switchover();
+  }
+
+  /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
+  public void beginDrain(long requestId) {
+    advanceDrain(new Transition<>(Handover.NONE, new Handover.Pausing(node, requestId, ctx.now)));
+  }
+
+  public void advanceDrain(Transition<? extends Handover> transition) {
+    handover = transition.applyTo(handover);
+  }
+
+  public void endDrain() {
+    handover = Handover.NONE;
+  }
+
+  public void beginStandby(String leader, Epoch epoch) {
+    standby = Optional.of(new SwitchoverVote(leader, epoch, node.address));
+  }
+
+  public void endStandby() {
+    standby = Optional.empty();
   }
 
   /**
@@ -443,7 +481,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Whether a majority must agree to the failover although it was ordered. */
   public boolean needsVotesWhenOrdered() {
-    return switchover.isPresent() || settings.isLossless();
+    return failover.switchover().isPresent() || settings.isLossless();
   }
 
   /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */
@@ -470,7 +508,7 @@ public final class WatchedPrimary extends Sleeper {
   private void forgetJudgements() {
     nodes().forEach(DataNode::clearTasks);
     opinions.values().forEach(Opinion::primaryMoved);
-    failover = Failover.IDLE;
+    failover = new Failover.Idle(failover.switchover());
     objectivelyDownSince = Times.NEVER;
     guardUnsatisfied = false;
     candidacy.crisisOver();

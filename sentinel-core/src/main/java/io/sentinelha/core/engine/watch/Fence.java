@@ -46,7 +46,7 @@ final class Fence {
         || node.health().lastDownAt() == Times.NEVER
         || node.task().beingPromoted()
         || primary.isDown()
-        || primary.activeFailover().isPresent()) {
+        || !primary.isIdle()) {
       return false;
     }
     long confirming =

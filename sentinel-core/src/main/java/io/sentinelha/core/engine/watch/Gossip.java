@@ -89,7 +89,7 @@ public final class Gossip {
       }
     }
     opinion.heard(config, ctx.now);
-    if (newer || !known || primary.handover != Handover.NONE) {
+    if (newer || !known || primary.handover() != Handover.NONE) {
       primary.touch();
     } else {
       primary.viewChanged();

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 
@@ -26,7 +25,7 @@ public final class GuardKeeper {
     DataNode node = primary.node();
     boolean applies =
         primary.settings.enforcedGuard().isOn()
-            && primary.failover() == Failover.IDLE
+            && primary.isIdle()
             && node.role().reported() == Role.PRIMARY;
     if (!applies || node.guardPoll().inFlight() || !node.link.canSend(1)) {
       return;
@@ -41,7 +40,7 @@ public final class GuardKeeper {
   /** The primary said what its settings are. */
   public static void read(Context ctx, WatchedPrimary primary, DataNode node, Guard found) {
     Guard wanted = primary.settings.enforcedGuard();
-    boolean still = node == primary.node() && primary.failover() == Failover.IDLE;
+    boolean still = node == primary.node() && primary.isIdle();
     if (!still || !wanted.isOn() || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }

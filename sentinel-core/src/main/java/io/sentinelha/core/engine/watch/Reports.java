@@ -164,7 +164,7 @@ public final class Reports {
     long claimedFor = ctx.now - node.role().since();
     boolean stable = node.noDownFor(ctx.now, usualWait) && claimedFor > usualWait;
     boolean mayMend =
-        primary.activeFailover().isEmpty()
+        primary.isIdle()
             && !node.task().beingPromoted()
             && looksSane(ctx, primary)
             && !expectsSwitch(ctx, primary)
@@ -221,7 +221,7 @@ public final class Reports {
   }
 
   private static boolean mayMend(Context ctx, WatchedPrimary primary, DataNode node) {
-    return primary.activeFailover().isEmpty()
+    return primary.isIdle()
         && looksSane(ctx, primary)
         && Affirmation.isConfirmedSince(ctx, primary, node.role().followsSince())
         && isMyTurn(ctx, primary, node)

@@ -121,7 +121,7 @@ public final class Upkeep {
 
   private long infoPeriod(WatchedPrimary primary, DataNode node) {
     long usual = ctx.tuning.of(Period.INFO_PERIOD);
-    if (primary.handover instanceof Handover.CatchingUp) {
+    if (primary.handover() instanceof Handover.CatchingUp) {
       return INFO_PROMOTING_MILLIS; // Writes wait meanwhile.
     }
     if (node == primary.node()) {
@@ -145,7 +145,7 @@ public final class Upkeep {
     }
     boolean urgent =
         primary.isDown()
-            || primary.activeFailover().isPresent()
+            || !primary.isIdle()
             || node.info().linkDownMillis() != 0
             || !node.recovery.isOver()
             || (node.info().receivedAt() != Times.NEVER && !node.info().replicationUp())

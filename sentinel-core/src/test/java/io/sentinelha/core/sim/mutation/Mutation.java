@@ -250,8 +250,8 @@ record Mutation(
               "promotion not confirmed",
               "a promotion is announced when it has happened",
               "failover.Promotion",
-              "new AwaitingPromotion(ordering.epoch(), ordering.forced(), ctx.now, chosen, false));",
-              "new AwaitingPromotion(ordering.epoch(), ordering.forced(), ctx.now, chosen, false));"
+              "primary.advance(ordering.toAwaitingPromotion(ctx.now));",
+              "primary.advance(ordering.toAwaitingPromotion(ctx.now));"
                   + " confirmed(ctx, primary, (AwaitingPromotion) primary.failover());"),
           engine(
               "clients told before it is saved",
