@@ -28,8 +28,16 @@ record ViewFile(ServerState state, String durability) {
   private static final String NONE = "-";
   private static final Pattern TEXT =
       Pattern.compile(
-          "format 1\nid (\\w{1,40})\npromised (\\S+)\nview (\\S+)\nrank (\\S+)\nhistory (\\S+)\n"
-              + "witness (yes|no)\ndurability (\\S+)\n");
+          """
+          format 1
+          id (\\w{1,40})
+          promised (\\S+)
+          view (\\S+)
+          rank (\\S+)
+          history (\\S+)
+          witness (yes|no)
+          durability (\\S+)
+          """);
 
   /** Throws {@link IllegalArgumentException} with a message for the user if it is unreadable. */
   static Optional<ViewFile> read(Path directory) {
