@@ -32,7 +32,7 @@ final class Twins {
           "WatchedPrimary.view",
           "DataNode.infoText",
           "Timers.heap",
-          "Sleeper.place");
+          "Schedulable.place");
 
   private static final Package MODEL = DataNode.class.getPackage();
 

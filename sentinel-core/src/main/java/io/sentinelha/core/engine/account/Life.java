@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.account;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Handover;
+import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -34,8 +34,8 @@ record Life(
         node.info().receivedAt(),
         node.infoAskedAt(),
         node.info().keys(),
-        Handover.silences(node.primary, node)
-            && !(node.primary.handover() instanceof Handover.Pausing));
+        WriteDrain.silences(node.primary, node)
+            && !(node.primary.drain() instanceof WriteDrain.Pausing));
   }
 
   /** The same life, heard again. */

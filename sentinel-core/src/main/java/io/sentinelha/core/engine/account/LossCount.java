@@ -7,8 +7,8 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -50,7 +50,7 @@ record LossCount(
   static LossCount begin(WatchedPrimary primary, Endpoint successor, Lives lives, long now) {
     DataNode former = primary.node();
     Life life = lives.endedFor(primary, successor);
-    boolean isHeld = life.isHeld() && primary.handover() instanceof Handover.Promoting;
+    boolean isHeld = life.isHeld() && primary.drain() instanceof WriteDrain.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
     return of(former, successor, life)
         .heard(lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);

@@ -35,8 +35,8 @@ public final class Context {
   public final Durability durability;
   public final Timers timers = new Timers();
   public final Tilt tilt = new Tilt();
-  public final Hearing hearing = new Hearing();
-  public final Storm storm = new Storm();
+  public final EventLoopLag loopLag = new EventLoopLag();
+  public final MassFailureThrottle throttle = new MassFailureThrottle();
   public final Names names;
 
   public DurableState.Identity identity;
@@ -205,8 +205,8 @@ public final class Context {
     tuning.pass(archive);
     timers.pass(archive);
     tilt.pass(archive);
-    hearing.pass(archive);
-    storm.pass(archive);
+    loopLag.pass(archive);
+    throttle.pass(archive);
     names.pass(archive);
     ownAddresses.addAll(archive.list(Endpoint.class, List.copyOf(ownAddresses)));
     namesakes.addAll(archive.list(Endpoint.class, List.copyOf(namesakes)));

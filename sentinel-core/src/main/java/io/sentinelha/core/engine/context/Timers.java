@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
 public final class Timers {
 
   /** Something that can be woken. */
-  public abstract static class Sleeper {
+  public abstract static class Schedulable {
     private long alarm = Long.MAX_VALUE;
 
     /** Decides between alarms of one moment. */
@@ -24,39 +24,39 @@ public final class Timers {
     /** The place in the heap; negative while no alarm is set. */
     private int place = -1;
 
-    private boolean isBefore(Sleeper other) {
+    private boolean isBefore(Schedulable other) {
       return alarm != other.alarm ? alarm < other.alarm : ticket < other.ticket;
     }
   }
 
-  private final List<Sleeper> heap = new ArrayList<>();
+  private final List<Schedulable> heap = new ArrayList<>();
   private long sequence;
 
-  public void set(Sleeper sleeper, long moment) {
-    if (sleeper.alarm == moment) {
+  public void set(Schedulable scheduled, long moment) {
+    if (scheduled.alarm == moment) {
       return;
     }
     if (moment == Long.MAX_VALUE) {
-      cancel(sleeper);
+      cancel(scheduled);
       return;
     }
-    sleeper.alarm = moment;
-    sleeper.ticket = sequence++;
-    settle(sleeper);
+    scheduled.alarm = moment;
+    scheduled.ticket = sequence++;
+    settle(scheduled);
   }
 
   /** Moves an alarm to this moment unless it is set to an earlier one. */
-  public void setBy(Sleeper sleeper, long moment) {
-    if (moment < sleeper.alarm) {
-      set(sleeper, moment);
+  public void setBy(Schedulable scheduled, long moment) {
+    if (moment < scheduled.alarm) {
+      set(scheduled, moment);
     }
   }
 
   /** Forgets the alarm of something that is no longer there. */
-  public void cancel(Sleeper sleeper) {
-    sleeper.alarm = Long.MAX_VALUE;
-    if (sleeper.place >= 0) {
-      remove(sleeper);
+  public void cancel(Schedulable scheduled) {
+    scheduled.alarm = Long.MAX_VALUE;
+    if (scheduled.place >= 0) {
+      remove(scheduled);
     }
   }
 
@@ -65,13 +65,13 @@ public final class Timers {
    *
    * @param wake looks at what is due and says when to look again
    */
-  public void run(long now, ToLongFunction<Sleeper> wake) {
+  public void run(long now, ToLongFunction<Schedulable> wake) {
     while (next() <= now) {
-      Sleeper sleeper = heap.get(0);
-      cancel(sleeper);
+      Schedulable scheduled = heap.get(0);
+      cancel(scheduled);
       // A part that is not content with the present moment waits for the next millisecond, so that
       // one look can never become an endless one.
-      set(sleeper, Math.max(now + 1, wake.applyAsLong(sleeper)));
+      set(scheduled, Math.max(now + 1, wake.applyAsLong(scheduled)));
     }
   }
 
@@ -80,11 +80,11 @@ public final class Timers {
     return heap.isEmpty() ? Long.MAX_VALUE : heap.get(0).alarm;
   }
 
-  private void remove(Sleeper sleeper) {
-    int hole = sleeper.place;
-    sleeper.place = -1;
-    Sleeper last = heap.remove(heap.size() - 1);
-    if (last != sleeper) {
+  private void remove(Schedulable scheduled) {
+    int hole = scheduled.place;
+    scheduled.place = -1;
+    Schedulable last = heap.remove(heap.size() - 1);
+    if (last != scheduled) {
       last.place = hole;
       heap.set(hole, last);
       settle(last);
@@ -92,27 +92,27 @@ public final class Timers {
   }
 
   /** Brings a sleeper, whose alarm may be any other than before, to where it belongs. */
-  private void settle(Sleeper sleeper) {
-    if (sleeper.place < 0) {
-      sleeper.place = heap.size();
-      heap.add(sleeper);
+  private void settle(Schedulable scheduled) {
+    if (scheduled.place < 0) {
+      scheduled.place = heap.size();
+      heap.add(scheduled);
     }
-    int at = sleeper.place;
-    while (at > 0 && sleeper.isBefore(heap.get((at - 1) / 2))) {
+    int at = scheduled.place;
+    while (at > 0 && scheduled.isBefore(heap.get((at - 1) / 2))) {
       at = moveInto(at, (at - 1) / 2);
     }
     int child = soonerChild(at);
-    while (child >= 0 && heap.get(child).isBefore(sleeper)) {
+    while (child >= 0 && heap.get(child).isBefore(scheduled)) {
       at = moveInto(at, child);
       child = soonerChild(at);
     }
-    sleeper.place = at;
-    heap.set(at, sleeper);
+    scheduled.place = at;
+    heap.set(at, scheduled);
   }
 
   /** Fills a hole from another place, which is the hole then. */
   private int moveInto(int hole, int from) {
-    Sleeper moved = heap.get(from);
+    Schedulable moved = heap.get(from);
     moved.place = hole;
     heap.set(hole, moved);
     return from;
@@ -132,11 +132,11 @@ public final class Timers {
   }
 
   /** The alarm of one sleeper; where it is loaded, it is set. */
-  public void pass(Archive archive, Sleeper sleeper) {
-    sleeper.alarm = archive.number(sleeper.alarm);
-    sleeper.ticket = archive.number(sleeper.ticket);
-    if (archive.isLoading() && sleeper.alarm != Long.MAX_VALUE) {
-      settle(sleeper);
+  public void pass(Archive archive, Schedulable scheduled) {
+    scheduled.alarm = archive.number(scheduled.alarm);
+    scheduled.ticket = archive.number(scheduled.ticket);
+    if (archive.isLoading() && scheduled.alarm != Long.MAX_VALUE) {
+      settle(scheduled);
     }
   }
 }

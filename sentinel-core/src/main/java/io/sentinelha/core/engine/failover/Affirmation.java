@@ -3,14 +3,14 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.SwitchoverOrder;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
@@ -49,7 +49,7 @@ public final class Affirmation {
     }
     Epoch epoch = primary.configEpoch;
     long knowing =
-        primary.opinions().stream()
+        primary.peerStates().stream()
             .filter(o -> ctx.isVoter(o.peer.runId) && !epoch.isAfter(o.configEpoch))
             .filter(o -> o.heardAt >= since)
             .count();
@@ -57,7 +57,7 @@ public final class Affirmation {
   }
 
   /** Sees to it that nobody follows nobody for long. */
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (!primary.settings.isLossless()
         || !primary.isIdle()
         || primary.isDown()
@@ -70,8 +70,8 @@ public final class Affirmation {
         boolean isOutdated = replica.cutOff.reported() <= primary.configEpoch.value();
         if (isOutdated) {
           takeBack(ctx, primary, replica);
-        } else if (agenda.due(ctx.now, since + PATIENCE_MILLIS + othersFirst(ctx, primary))
-            && isWellForAWhile(ctx, primary.node(), agenda)
+        } else if (deadline.due(ctx.now, since + PATIENCE_MILLIS + othersFirst(ctx, primary))
+            && isWellForAWhile(ctx, primary.node(), deadline)
             && primary.isIdle()
             && ctx.mayLead()) {
           replica.cutOff.seenTo(ctx.now);
@@ -86,15 +86,15 @@ public final class Affirmation {
    * A primary that came back with less may look well from the moment at which the replica that had
    * more takes its place. The leader who did that is about to tell.
    */
-  private static boolean isWellForAWhile(Context ctx, DataNode node, Agenda agenda) {
+  private static boolean isWellForAWhile(Context ctx, DataNode node, NextDeadline deadline) {
     return node.health().upSince() == Times.NEVER
-        || agenda.due(ctx.now, node.health().upSince() + TURN_MILLIS);
+        || deadline.due(ctx.now, node.health().upSince() + TURN_MILLIS);
   }
 
   /** All see it, and one is enough. */
   private static long othersFirst(Context ctx, WatchedPrimary primary) {
     return TURN_MILLIS
-        * primary.opinions().stream()
+        * primary.peerStates().stream()
             .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
             .count();
   }
@@ -116,11 +116,11 @@ public final class Affirmation {
     ctx.announce(Notices.primary(Level.WARNING, "+affirm-master", primary));
     Optional<Endpoint> master = Optional.of(primary.node().address);
     Election.stand(
-        ctx, primary, new SwitchoverOrder(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
+        ctx, primary, new SwitchoverRequest(0, master, ctx.now + ELECTION_MILLIS, ELECTION_MILLIS));
   }
 
   /** Whether the present primary stands for election itself. */
-  static boolean isMeant(WatchedPrimary primary, Optional<SwitchoverOrder> switchover) {
+  static boolean isMeant(WatchedPrimary primary, Optional<SwitchoverRequest> switchover) {
     return switchover
         .filter(order -> order.to().equals(Optional.of(primary.node().address)))
         .isPresent();

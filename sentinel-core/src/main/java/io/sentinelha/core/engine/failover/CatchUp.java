@@ -3,9 +3,9 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
@@ -27,7 +27,11 @@ final class CatchUp {
 
   /** Has the best replica fetch that can; returns whether there is something to wait for. */
   static boolean run(
-      Context ctx, WatchedPrimary primary, Selecting selecting, Circumstances c, Agenda agenda) {
+      Context ctx,
+      WatchedPrimary primary,
+      Selecting selecting,
+      SelectionContext c,
+      NextDeadline deadline) {
     long epoch = selecting.epoch().value();
     List<DataNode> ranked =
         Lossless.candidates(primary, selecting).stream()
@@ -42,15 +46,16 @@ final class CatchUp {
       if (source.isPresent()
           && ReplicaSelection.isFit(heir, c)
           && heir.cutOff.mayFetchIn(epoch)
-          && !agenda.due(ctx.now, deadline(primary, selecting))) {
-        order(ctx, heir, source.get(), epoch, agenda);
+          && !deadline.due(ctx.now, deadline(primary, selecting))) {
+        order(ctx, heir, source.get(), epoch, deadline);
         return true;
       }
     }
     return false;
   }
 
-  private static void order(Context ctx, DataNode best, DataNode from, long epoch, Agenda agenda) {
+  private static void order(
+      Context ctx, DataNode best, DataNode from, long epoch, NextDeadline deadline) {
     WatchedPrimary primary = best.primary;
     boolean isNew = best.cutOff.beginFetch(epoch);
     if (isNew) {
@@ -61,7 +66,7 @@ final class CatchUp {
     boolean isDue =
         isNew
             || (!best.isReportOutdated()
-                && agenda.due(ctx.now, best.info().receivedAt() + ASK_MILLIS));
+                && deadline.due(ctx.now, best.info().receivedAt() + ASK_MILLIS));
     if (isDue && best.link.canSend(2)) {
       Request order =
           new Request.FetchStream(epoch, ctx.spoken(from.address), from.info().offset());
@@ -89,7 +94,7 @@ final class CatchUp {
    * Whether one has all that the best one has, and more of the same stream or of the primary's. Any
    * other stream may have forked before writes that a third one has.
    */
-  private static boolean goesOnFrom(DataNode other, DataNode best, Circumstances c) {
+  private static boolean goesOnFrom(DataNode other, DataNode best, SelectionContext c) {
     if (other.isDown()
         || other.info().isIncomplete()
         || other.info().history().isEmpty()

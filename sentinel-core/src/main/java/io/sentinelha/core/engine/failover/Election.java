@@ -4,15 +4,15 @@ import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
-import io.sentinelha.core.engine.model.SwitchoverOrder;
+import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
@@ -36,39 +36,39 @@ public final class Election {
 
   private Election() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     primary.isHeldBack &= primary.isObjectivelyDown();
     if (primary.isIdle()
         && primary.isObjectivelyDown()
-        && !Restraints.holdBack(ctx, primary, agenda)) {
+        && !FailoverInhibitors.holdBack(ctx, primary, deadline)) {
       long timeout = primary.settings.failoverTimeoutMillis();
       boolean hopeless =
-          primary.candidacy.lacksReplica(ctx.now, timeout, agenda)
+          primary.candidacy.lacksReplica(ctx.now, timeout, deadline)
               && !Promotion.isPossible(ctx, primary);
-      if (!hopeless && ctx.mayLead() && isTime(ctx, primary, agenda)) {
+      if (!hopeless && ctx.mayLead() && isTime(ctx, primary, deadline)) {
         stand(ctx, primary, false);
       }
     }
     if (primary.failover() instanceof Electing electing) {
-      advance(ctx, primary, electing, agenda);
+      advance(ctx, primary, electing, deadline);
       if (primary.isIdle()) {
-        agenda.at(ctx.now); // The next candidacy has a moment of its own.
+        deadline.at(ctx.now); // The next candidacy has a moment of its own.
       }
     }
   }
 
-  private static boolean isTime(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  private static boolean isTime(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     return primary.candidacy.isTime(
         ctx,
         primary.settings.failoverTimeoutMillis(),
         isLeaderDown(primary),
-        Turns.othersFirst(ctx, primary),
-        agenda);
+        ElectionStagger.othersFirst(ctx, primary),
+        deadline);
   }
 
   private static boolean isLeaderDown(WatchedPrimary primary) {
     Optional<String> leader = primary.candidacy.votedFor();
-    return leader.flatMap(primary::opinion).map(Opinion::isDown).orElse(false);
+    return leader.flatMap(primary::peerState).map(PeerState::isDown).orElse(false);
   }
 
   /**
@@ -81,12 +81,12 @@ public final class Election {
   }
 
   /** Starts the election of a switchover, which always needs a majority. */
-  static void stand(Context ctx, WatchedPrimary primary, SwitchoverOrder switchover) {
+  static void stand(Context ctx, WatchedPrimary primary, SwitchoverRequest switchover) {
     stand(ctx, primary, true, Optional.of(switchover));
   }
 
   private static void stand(
-      Context ctx, WatchedPrimary primary, boolean forced, Optional<SwitchoverOrder> switchover) {
+      Context ctx, WatchedPrimary primary, boolean forced, Optional<SwitchoverRequest> switchover) {
     if (!(primary.failover() instanceof Failover.Idle idle)) {
       throw new AssertionError("cannot start an election in " + primary.failover());
     }
@@ -132,9 +132,9 @@ public final class Election {
   }
 
   private static void advance(
-      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     if (!ctx.durability.isSafe(electing.ownVote())) {
-      giveUpAtDeadline(ctx, primary, electing, agenda);
+      giveUpAtDeadline(ctx, primary, electing, deadline);
       return; // Woken again when the save is done.
     }
     if (electing.forced() && !primary.needsVotesWhenOrdered()) {
@@ -145,7 +145,7 @@ public final class Election {
       notElected(ctx, primary, "too few still agree that the master is down");
       return;
     }
-    Optional<Restraint> restraint = Restraints.of(ctx, primary);
+    Optional<Restraint> restraint = FailoverInhibitors.of(ctx, primary);
     if (!electing.forced() && restraint.isPresent()) {
       notElected(ctx, primary, "held back meanwhile: " + restraint.get().reason());
       return;
@@ -158,12 +158,12 @@ public final class Election {
         electing.asking() == Times.NEVER
             ? primary.advance(electing.askingSince(ctx.now))
             : electing;
-    settle(ctx, primary, asking, agenda);
+    settle(ctx, primary, asking, deadline);
   }
 
   /** Redis Sentinel votes in the newest epoch that it knows of only. */
   private static boolean somebodyRefuses(WatchedPrimary primary) {
-    return primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
+    return primary.peerStates().stream().anyMatch(o -> !o.peer.isOurKind);
   }
 
   /**
@@ -179,13 +179,13 @@ public final class Election {
   }
 
   private static void settle(
-      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     Ballot ballot = electing.ballot().among(primary.voters());
-    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, primary, electing, agenda))) {
+    switch (ballot.outcomeFor(ctx.myId, expectedVotes(ctx, primary, electing, deadline))) {
       case WON -> win(ctx, primary, electing);
       case LOST -> {
         String winner = ballot.winner().orElseThrow();
-        Optional<SwitchoverOrder> switchover = giveUp(ctx, primary);
+        Optional<SwitchoverRequest> switchover = giveUp(ctx, primary);
         primary.observer.lostTo(winner);
         Switchover.failed(ctx, primary, switchover, "another supervisor leads a failover");
         primary.candidacy.leaveTo(winner, ctx.now);
@@ -198,7 +198,7 @@ public final class Election {
         notElected(ctx, primary, "too few votes came: " + count(ballot));
         primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
       }
-      case OPEN -> giveUpAtDeadline(ctx, primary, electing, agenda);
+      case OPEN -> giveUpAtDeadline(ctx, primary, electing, deadline);
     }
   }
 
@@ -213,16 +213,16 @@ public final class Election {
 
   /** How many votes may still come: those of peers that can be asked and have not answered yet. */
   private static int expectedVotes(
-      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     int doublings = Math.min(primary.candidacy.failures(), MOST_DOUBLINGS);
-    long patience = ctx.storm.patience(PATIENCE_MILLIS << doublings);
-    if (agenda.due(ctx.now, electing.asking() + patience)) {
+    long patience = ctx.throttle.patience(PATIENCE_MILLIS << doublings);
+    if (deadline.due(ctx.now, electing.asking() + patience)) {
       return 0;
     }
     int expected = 0;
-    for (Opinion opinion : primary.opinions()) {
-      boolean voted = electing.ballot().votes().containsKey(opinion.peer.runId);
-      if (!voted && ctx.isVoter(opinion.peer.runId) && opinion.peer.link.isOpen()) {
+    for (PeerState peerState : primary.peerStates()) {
+      boolean voted = electing.ballot().votes().containsKey(peerState.peer.runId);
+      if (!voted && ctx.isVoter(peerState.peer.runId) && peerState.peer.link.isOpen()) {
         expected++;
       }
     }
@@ -230,10 +230,10 @@ public final class Election {
   }
 
   private static void giveUpAtDeadline(
-      Context ctx, WatchedPrimary primary, Electing electing, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     long timeout =
         Math.min(ctx.tuning.of(Period.ELECTION_TIMEOUT), primary.settings.failoverTimeoutMillis());
-    if (agenda.due(ctx.now, electing.since() + timeout)) {
+    if (deadline.due(ctx.now, electing.since() + timeout)) {
       boolean unsaved = !ctx.durability.isSafe(electing.ownVote());
       notElected(
           ctx,
@@ -254,12 +254,12 @@ public final class Election {
   }
 
   private static void notElected(Context ctx, WatchedPrimary primary, String why) {
-    Optional<SwitchoverOrder> switchover = giveUp(ctx, primary);
+    Optional<SwitchoverRequest> switchover = giveUp(ctx, primary);
     primary.observer.aborted(why);
     Switchover.failed(ctx, primary, switchover, why);
   }
 
-  private static Optional<SwitchoverOrder> giveUp(Context ctx, WatchedPrimary primary) {
+  private static Optional<SwitchoverRequest> giveUp(Context ctx, WatchedPrimary primary) {
     ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-not-elected", primary));
     return primary.abortFailover();
   }
@@ -293,7 +293,7 @@ public final class Election {
     boolean reversible =
         primary.failover() instanceof Electing
             || primary.failover() instanceof Failover.Selecting
-            || primary.failover() instanceof Failover.Ordering;
+            || primary.failover() instanceof Failover.SendingPromotion;
     if (reversible) {
       if (primary.failover().switchover().isPresent()) {
         // A server has one pause for all: ending ours would end the other's. It runs out by itself.

@@ -39,7 +39,7 @@ final class KeptWrites {
                 .anyMatch(
                     r -> r.followsPrimary() && (r.info().keepsMore() || r.info().refusesEmpty()))
             || primary.node().info().keepsMore()
-            || primary.node().comeback.lost(primary).isPresent())
+            || primary.node().restartTracker.lost(primary).isPresent())
         && rivals(primary).allMatch(node -> node.info().rank().isPresent())
         && eras(primary) == 1;
   }
@@ -115,7 +115,7 @@ final class KeptWrites {
     if (replica
         .primary
         .node()
-        .comeback
+        .restartTracker
         .before()
         .filter(lost -> parts(lost, own, other))
         .isPresent()) {

@@ -5,7 +5,7 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
@@ -44,10 +44,10 @@ final class LastPrimary {
   }
 
   private static Optional<Restraint> restraint(Context ctx, WatchedPrimary primary) {
-    Circumstances circumstances = Situation.of(ctx, primary);
+    SelectionContext selection = Situation.of(ctx, primary);
     OptionalLong firstBack =
         primary.replicas().stream()
-            .filter(replica -> ReplicaSelection.isFit(replica, circumstances))
+            .filter(replica -> ReplicaSelection.isFit(replica, selection))
             .mapToLong(replica -> replica.health().upSince())
             .min();
     long patience = Math.min(LONGEST_MILLIS, primary.settings.failoverTimeoutMillis());

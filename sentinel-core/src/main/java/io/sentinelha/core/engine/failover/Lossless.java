@@ -6,8 +6,8 @@ import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Notices;
@@ -34,7 +34,8 @@ public final class Lossless {
    * Cuts the replicas off, and returns whether one may be chosen now. An operator's order is
    * carried out in any case, if late.
    */
-  static boolean isReady(Context ctx, WatchedPrimary primary, Selecting selecting, Agenda agenda) {
+  static boolean isReady(
+      Context ctx, WatchedPrimary primary, Selecting selecting, NextDeadline deadline) {
     if (!primary.settings.isLossless()) {
       return true;
     }
@@ -46,7 +47,7 @@ public final class Lossless {
             .map(order -> order.until() - order.millis() / 2)
             .orElse(selecting.since());
     boolean late =
-        agenda.due(ctx.now, since + PATIENCE_MILLIS) && !CatchUp.hasTime(ctx, primary, selecting);
+        deadline.due(ctx.now, since + PATIENCE_MILLIS) && !CatchUp.hasTime(ctx, primary, selecting);
     if (late && selecting.forced() && primary.failover().switchover().isEmpty()) {
       return true; // A switchover loses nothing, or does not take place.
     }

@@ -4,12 +4,12 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
-import io.sentinelha.core.engine.model.PauseOrder;
+import io.sentinelha.core.engine.model.PauseRequest;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
@@ -43,7 +43,8 @@ public final class Pauses {
     primary.pause =
         new FailoverPause(stamp, ctx.now + millis, order.wall() + millis, lifted, order.reason());
     if (!lifted) {
-      String words = Restraints.of(ctx, primary).map(r -> Restraints.words(ctx, r)).orElse("");
+      String words =
+          FailoverInhibitors.of(ctx, primary).map(r -> FailoverInhibitors.words(ctx, r)).orElse("");
       ctx.announce(Notices.primary(Level.WARNING, "+failover-paused", primary, words));
     } else if (wasActive) {
       tellOfEnd(ctx, primary, "resumed by an operator");
@@ -51,8 +52,8 @@ public final class Pauses {
     long version = primary.touchDurable();
     answer(ctx, primary); // Whoever waits for an earlier one.
     if (isNew) {
-      primary.pauseOrder =
-          Optional.of(new PauseOrder(order.requestId(), version, ctx.now + ANSWER_MILLIS));
+      primary.pauseRequest =
+          Optional.of(new PauseRequest(order.requestId(), version, ctx.now + ANSWER_MILLIS));
     } else {
       ctx.answerWhenSafe(order.requestId());
     }
@@ -65,65 +66,69 @@ public final class Pauses {
   }
 
   /** A peer has answered. */
-  public static void answered(Opinion opinion, Event.FailoversPaused answer) {
+  public static void answered(PeerState peerState, Event.FailoversPaused answer) {
     if (answer.accepted()) {
-      opinion.pause.taken(answer.stamp());
-      opinion.primary().touch();
+      peerState.pause.taken(answer.stamp());
+      peerState.primary().touch();
     }
   }
 
   /** Ends what is over, and tells those who have yet to hear of the last order. */
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
-    if (!primary.pause.lifted() && agenda.due(ctx.now, primary.pause.until())) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
+    if (!primary.pause.lifted() && deadline.due(ctx.now, primary.pause.until())) {
       primary.pause = primary.pause.ended();
       primary.touchDurable();
       tellOfEnd(ctx, primary, "its time is over");
     }
-    Restraints.of(ctx, primary).ifPresent(restraint -> agenda.at(restraint.until()));
+    FailoverInhibitors.of(ctx, primary).ifPresent(restraint -> deadline.at(restraint.until()));
     if (ctx.now < primary.pause.until()) {
-      primary.opinions().forEach(opinion -> tell(ctx, opinion, agenda));
+      primary.peerStates().forEach(peerState -> tell(ctx, peerState, deadline));
     }
-    if (primary.pauseOrder.isPresent()) {
-      PauseOrder order = primary.pauseOrder.get();
-      boolean isKnown = primary.opinions().stream().noneMatch(o -> isAwaited(primary, o));
+    if (primary.pauseRequest.isPresent()) {
+      PauseRequest order = primary.pauseRequest.get();
+      boolean isKnown = primary.peerStates().stream().noneMatch(o -> isAwaited(primary, o));
       boolean isSafe = ctx.durability.isSafe(order.version());
-      if ((isSafe && isKnown) || agenda.due(ctx.now, order.answerBy())) {
+      if ((isSafe && isKnown) || deadline.due(ctx.now, order.answerBy())) {
         answer(ctx, primary);
       }
     }
   }
 
-  private static void tell(Context ctx, Opinion opinion, Agenda agenda) {
-    FailoverPause pause = opinion.primary().pause;
-    boolean wants = opinion.peer.isOurKind && !opinion.pause.hasTaken(pause.stamp());
+  private static void tell(Context ctx, PeerState peerState, NextDeadline deadline) {
+    FailoverPause pause = peerState.primary().pause;
+    boolean wants = peerState.peer.isOurKind && !peerState.pause.hasTaken(pause.stamp());
     if (wants
-        && opinion.peer.link.canSend(opinion.peer.references())
-        && agenda.due(ctx.now, opinion.pause.dueAt(pause.stamp()))) {
-      opinion.pause.told(pause.stamp(), ctx.now);
+        && peerState.peer.link.canSend(peerState.peer.references())
+        && deadline.due(ctx.now, peerState.pause.dueAt(pause.stamp()))) {
+      peerState.pause.told(pause.stamp(), ctx.now);
       long left = pause.lifted() ? 0 : pause.until() - ctx.now;
-      opinion.peer.link.send(
+      peerState.peer.link.send(
           ctx,
           new Request.PauseFailovers(
-              opinion.primary().id, opinion.primary().name, left, pause.stamp(), pause.reason()),
-          opinion.primary().settings.renamedCommands());
-      agenda.at(opinion.pause.dueAt(pause.stamp()));
+              peerState.primary().id,
+              peerState.primary().name,
+              left,
+              pause.stamp(),
+              pause.reason()),
+          peerState.primary().settings.renamedCommands());
+      deadline.at(peerState.pause.dueAt(pause.stamp()));
     }
   }
 
-  private static boolean isAwaited(WatchedPrimary primary, Opinion opinion) {
-    return opinion.peer.isOurKind
-        && opinion.peer.link.isOpen()
-        && !opinion.isDown()
-        && !opinion.pause.hasTaken(primary.pause.stamp());
+  private static boolean isAwaited(WatchedPrimary primary, PeerState peerState) {
+    return peerState.peer.isOurKind
+        && peerState.peer.link.isOpen()
+        && !peerState.isDown()
+        && !peerState.pause.hasTaken(primary.pause.stamp());
   }
 
   /** Tells the operator who waits how far the order has come. */
   public static void answer(Context ctx, WatchedPrimary primary) {
-    if (primary.pauseOrder.isEmpty()) {
+    if (primary.pauseRequest.isEmpty()) {
       return;
     }
-    PauseOrder order = primary.pauseOrder.get();
-    primary.pauseOrder = Optional.empty();
+    PauseRequest order = primary.pauseRequest.get();
+    primary.pauseRequest = Optional.empty();
     ctx.answer(
         order.requestId(),
         ctx.durability.isSafe(order.version())
@@ -133,13 +138,13 @@ public final class Pauses {
 
   private static String words(WatchedPrimary primary) {
     long stamp = primary.pause.stamp();
-    long ours = 1 + primary.opinions().stream().filter(o -> o.peer.isOurKind).count();
+    long ours = 1 + primary.peerStates().stream().filter(o -> o.peer.isOurKind).count();
     long taken =
         1
-            + primary.opinions().stream()
+            + primary.peerStates().stream()
                 .filter(o -> o.peer.isOurKind && o.pause.hasTaken(stamp))
                 .count();
-    long others = primary.opinions().size() + 1 - ours;
+    long others = primary.peerStates().size() + 1 - ours;
     return (primary.pause.lifted() ? "Resumed" : "Paused")
         + " at "
         + taken

@@ -5,20 +5,20 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
-import io.sentinelha.core.engine.model.Handover;
-import io.sentinelha.core.engine.model.Handover.CatchingUp;
-import io.sentinelha.core.engine.model.Handover.Pausing;
-import io.sentinelha.core.engine.model.Handover.Promoting;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
+import io.sentinelha.core.engine.model.WriteDrain.CatchingUp;
+import io.sentinelha.core.engine.model.WriteDrain.Pausing;
+import io.sentinelha.core.engine.model.WriteDrain.Promoting;
 import java.util.Optional;
 
-/** Takes a failover that an operator orders through the stages of its {@link Handover}. */
+/** Takes a failover that an operator orders through the stages of its {@link WriteDrain}. */
 public final class PlannedFailover {
 
   private PlannedFailover() {}
@@ -35,7 +35,7 @@ public final class PlannedFailover {
   private static void pause(Context ctx, WatchedPrimary primary, DataNode node, long millis) {
     if (node.link.canSend(1)) {
       boolean mustFollow =
-          primary.handover() instanceof Pausing pausing && mustLoseNothing(primary, pausing);
+          primary.drain() instanceof Pausing pausing && mustLoseNothing(primary, pausing);
       node.link.send(
           ctx,
           new Request.PauseWrites(millis, false, mustFollow),
@@ -76,11 +76,11 @@ public final class PlannedFailover {
    * the first call has the primary pause.
    */
   static boolean isComplete(Context ctx, WatchedPrimary primary) {
-    if (primary.handover() == Handover.NONE) {
+    if (primary.drain() == WriteDrain.NONE) {
       primary.beginDrain(0);
       pause(ctx, primary, primary.node(), pauseMillis(primary));
     }
-    return primary.handover() instanceof Promoting;
+    return primary.drain() instanceof Promoting;
   }
 
   private static void refuse(Context ctx, WatchedPrimary primary, long requestId, String why) {
@@ -109,7 +109,7 @@ public final class PlannedFailover {
   /** A node answered a request to pause, or to go on. */
   public static void answered(Context ctx, DataNode node, Optional<String> error) {
     WatchedPrimary primary = node.primary;
-    if (!(primary.handover() instanceof Pausing pausing) || pausing.from() != node) {
+    if (!(primary.drain() instanceof Pausing pausing) || pausing.from() != node) {
       return;
     }
     if (error.isPresent()) {
@@ -128,29 +128,29 @@ public final class PlannedFailover {
 
   /** A node reported. What the primary says now was asked behind the pause: no write follows. */
   public static void reported(DataNode node) {
-    if (node.primary.handover() instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
+    if (node.primary.drain() instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
       node.info().history().ifPresent(own -> node.primary.advanceDrain(c.withGoal(own.offset())));
     }
   }
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
-    if (primary.handover() instanceof Pausing pausing) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
+    if (primary.drain() instanceof Pausing pausing) {
       long patience = pausing.requestId() == 0 ? patienceMillis(primary) : pauseMillis(primary);
-      boolean late = agenda.due(ctx.now, pausing.since() + patience);
+      boolean late = deadline.due(ctx.now, pausing.since() + patience);
       if (late || !pausing.from().link.isOpen()) {
         end(ctx, primary, pausing.from()); // It may have heard all the same.
         refuse(ctx, primary, pausing.requestId(), "it does not answer");
       }
-    } else if (primary.handover() instanceof CatchingUp waiting) {
-      catchUp(ctx, primary, waiting, agenda);
-    } else if (primary.handover() instanceof Promoting promoting) {
-      hold(ctx, primary, promoting, agenda);
+    } else if (primary.drain() instanceof CatchingUp waiting) {
+      catchUp(ctx, primary, waiting, deadline);
+    } else if (primary.drain() instanceof Promoting promoting) {
+      hold(ctx, primary, promoting, deadline);
     }
   }
 
   private static void catchUp(
-      Context ctx, WatchedPrimary primary, CatchingUp waiting, Agenda agenda) {
-    boolean late = agenda.due(ctx.now, waiting.since() + pauseMillis(primary) / 2);
+      Context ctx, WatchedPrimary primary, CatchingUp waiting, NextDeadline deadline) {
+    boolean late = deadline.due(ctx.now, waiting.since() + pauseMillis(primary) / 2);
     boolean undisturbed =
         waiting.from() == primary.node()
             && waiting.from().link.isOpen()
@@ -192,13 +192,13 @@ public final class PlannedFailover {
 
   /** Renews the pause until the failover has come to the former primary, or to nothing. */
   private static void hold(
-      Context ctx, WatchedPrimary primary, Promoting promoting, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Promoting promoting, NextDeadline deadline) {
     boolean follows = primary.failover() instanceof Reconfiguring r && r.formerDemoted();
     if (follows || primary.isIdle()) {
       end(ctx, primary, promoting.from());
     } else if (hasLapsed(ctx, primary)) {
       Promotion.takeBack(ctx, primary);
-    } else if (agenda.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
+    } else if (deadline.due(ctx.now, promoting.pausedAt() + pauseMillis(primary) / 2)) {
       primary.advanceDrain(promoting.renewed(ctx.now));
       pause(ctx, primary, promoting.from(), pauseMillis(primary));
     }
@@ -211,17 +211,17 @@ public final class PlannedFailover {
   static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
     return primary.failover().switchover().isPresent()
         && !(primary.failover() instanceof Reconfiguring)
-        && primary.handover() instanceof Promoting promoting
+        && primary.drain() instanceof Promoting promoting
         && ctx.now >= promoting.pausedAt() + pauseMillis(primary);
   }
 
   /** Writes go on, whatever they were waiting for. */
   static void stop(Context ctx, WatchedPrimary primary) {
-    if (primary.handover() instanceof Pausing pausing) {
+    if (primary.drain() instanceof Pausing pausing) {
       end(ctx, primary, pausing.from());
-    } else if (primary.handover() instanceof CatchingUp waiting) {
+    } else if (primary.drain() instanceof CatchingUp waiting) {
       end(ctx, primary, waiting.from());
-    } else if (primary.handover() instanceof Promoting promoting) {
+    } else if (primary.drain() instanceof Promoting promoting) {
       end(ctx, primary, promoting.from());
     }
   }
@@ -234,7 +234,7 @@ public final class PlannedFailover {
   /** The primary is not watched any more: whoever waits is told. */
   public static void cancel(Context ctx, WatchedPrimary primary) {
     Switchover.failed(ctx, primary, primary.failover().switchover(), "it is not watched any more");
-    if (primary.handover() instanceof Pausing pausing && pausing.requestId() != 0) {
+    if (primary.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
       refuse(ctx, primary, pausing.requestId(), "it is not watched any more");
     }
   }

@@ -6,17 +6,17 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
-import io.sentinelha.core.engine.model.Failover.Ordering;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.SwitchoverOrder;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
 import java.util.Optional;
@@ -29,30 +29,30 @@ public final class Promotion {
 
   private Promotion() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     Failover before;
     do {
       before = primary.failover();
-      step(ctx, primary, agenda);
+      step(ctx, primary, deadline);
     } while (primary.failover() != before);
   }
 
-  private static void step(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  private static void step(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (primary.failover() instanceof Selecting selecting) {
       if (Affirmation.isMeant(primary, selecting.switchover())) {
         Affirmation.won(ctx, primary, selecting);
       } else if (primary.failover().switchover().isEmpty()) {
-        select(ctx, primary, selecting, agenda);
+        select(ctx, primary, selecting, deadline);
       } else if (PlannedFailover.isComplete(ctx, primary)
-          && Lossless.isReady(ctx, primary, selecting, agenda)) {
+          && Lossless.isReady(ctx, primary, selecting, deadline)) {
         handOver(ctx, primary, selecting);
       }
-    } else if (primary.failover() instanceof Ordering ordering) {
-      order(ctx, primary, ordering, agenda);
+    } else if (primary.failover() instanceof SendingPromotion sending) {
+      order(ctx, primary, sending, deadline);
     } else if (primary.failover() instanceof AwaitingPromotion awaiting) {
-      await(ctx, primary, awaiting, agenda);
+      await(ctx, primary, awaiting, deadline);
     } else if (primary.failover() instanceof Reconfiguring reconfiguring) {
-      Repointing.run(ctx, primary, reconfiguring, agenda);
+      Repointing.run(ctx, primary, reconfiguring, deadline);
     }
   }
 
@@ -73,7 +73,7 @@ public final class Promotion {
   }
 
   private static void select(
-      Context ctx, WatchedPrimary primary, Selecting selecting, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, Selecting selecting, NextDeadline deadline) {
     if (!selecting.forced() && !primary.isObjectivelyDown()) {
       // It is back just in time.
       abort(
@@ -97,11 +97,11 @@ public final class Promotion {
       restore(ctx, primary, "the master still has its data, and is told to be one again");
       return;
     }
-    if (!Lossless.isReady(ctx, primary, selecting, agenda)) {
+    if (!Lossless.isReady(ctx, primary, selecting, deadline)) {
       return;
     }
-    Circumstances circumstances = Situation.of(ctx, primary);
-    if (Patience.isWorthwhile(primary, selecting, circumstances, agenda)) {
+    SelectionContext selection = Situation.of(ctx, primary);
+    if (SelectionDelay.isWorthwhile(primary, selecting, selection, deadline)) {
       return;
     }
     Optional<Restraint> awaited = LastPrimary.awaitedByLeader(ctx, primary);
@@ -110,18 +110,19 @@ public final class Promotion {
       return;
     }
     List<DataNode> candidates = Lossless.candidates(primary, selecting);
-    ReplicaSelection.Choice choice = ReplicaSelection.choose(candidates, circumstances);
+    ReplicaSelection.Choice choice = ReplicaSelection.choose(candidates, selection);
     if (!selecting.forced()
         && choice.best().isPresent()
-        && Patience.othersMayHaveMore(ctx, primary, choice.best().get(), selecting, agenda)) {
+        && SelectionDelay.othersMayHaveMore(
+            ctx, primary, choice.best().get(), selecting, deadline)) {
       return;
     }
     boolean isBehind =
         choice
             .best()
-            .filter(best -> Shortfall.isBehind(primary, best, candidates, circumstances))
+            .filter(best -> Shortfall.isBehind(primary, best, candidates, selection))
             .isPresent();
-    if (isBehind && CatchUp.run(ctx, primary, selecting, circumstances, agenda)) {
+    if (isBehind && CatchUp.run(ctx, primary, selecting, selection, deadline)) {
       return;
     }
     primary.observer.judged(choice.verdicts());
@@ -152,7 +153,7 @@ public final class Promotion {
     primary.observer.selected(chosen);
     ctx.announce(Notices.node(Level.WARNING, "+selected-slave", primary, chosen));
     ctx.announce(Notices.node(Level.NOTICE, "+failover-state-send-slaveof-noone", primary, chosen));
-    primary.advance(selecting.toOrdering(chosen, ctx.now));
+    primary.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
 
   /** Whether a leader could do anything at this moment. */
@@ -194,13 +195,14 @@ public final class Promotion {
     sendPromotion(ctx, primary, primary.node(), false);
   }
 
-  private static void order(Context ctx, WatchedPrimary primary, Ordering ordering, Agenda agenda) {
-    DataNode chosen = ordering.chosen();
+  private static void order(
+      Context ctx, WatchedPrimary primary, SendingPromotion sending, NextDeadline deadline) {
+    DataNode chosen = sending.chosen();
     if (chosen.link.canSend(1)) {
       sendPromotion(ctx, primary, chosen, false);
       ctx.announce(Notices.node(Level.NOTICE, "+failover-state-wait-promotion", primary, chosen));
-      primary.advance(ordering.toAwaitingPromotion(ctx.now));
-    } else if (isLost(ctx, primary, chosen, ordering.since(), agenda)) {
+      primary.advance(sending.toAwaitingPromotion(ctx.now));
+    } else if (isLost(ctx, primary, chosen, sending.since(), deadline)) {
       abort(
           ctx,
           primary,
@@ -264,8 +266,8 @@ public final class Promotion {
   }
 
   private static void await(
-      Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting, Agenda agenda) {
-    if (isLost(ctx, primary, awaiting.chosen(), awaiting.since(), agenda)) {
+      Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting, NextDeadline deadline) {
+    if (isLost(ctx, primary, awaiting.chosen(), awaiting.since(), deadline)) {
       if (primary.failover().switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
         Repointing.point(
             ctx, primary, awaiting.chosen(), primary.node().address); // It may have obeyed.
@@ -282,21 +284,21 @@ public final class Promotion {
 
   /** A chosen replica that went down, or took too long, will not be waited for. */
   private static boolean isLost(
-      Context ctx, WatchedPrimary primary, DataNode chosen, long since, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, DataNode chosen, long since, NextDeadline deadline) {
     long timeout = primary.settings.failoverTimeoutMillis();
     long most =
         primary.failover().switchover().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
-    boolean tooLong = agenda.due(ctx.now, since + most + 1);
+    boolean tooLong = deadline.due(ctx.now, since + most + 1);
     return chosen.isDown() || tooLong;
   }
 
   static void abort(Context ctx, WatchedPrimary primary, String event, String why) {
     ctx.announce(Notices.primary(Level.WARNING, event, primary));
-    if (primary.failover() instanceof Selecting || primary.failover() instanceof Ordering) {
+    if (primary.failover() instanceof Selecting || primary.failover() instanceof SendingPromotion) {
       primary.activeFailover().ifPresent(stage -> Affirmation.nobodyElse(ctx, primary, stage));
     }
     primary.nodes().forEach(node -> node.beingPromoted(false));
-    Optional<SwitchoverOrder> switchover = primary.abortFailover();
+    Optional<SwitchoverRequest> switchover = primary.abortFailover();
     primary.observer.aborted(why);
     primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
     Switchover.failed(ctx, primary, switchover, why);

@@ -78,7 +78,7 @@ public final class ReplicaSelection {
    *     them has missed what came after
    * @param offsetFirst whether who has more goes before who has the smaller priority
    */
-  public record Circumstances(
+  public record SelectionContext(
       long now,
       boolean primaryDown,
       long primaryDownMillis,
@@ -93,8 +93,8 @@ public final class ReplicaSelection {
       boolean offsetFirst) {
 
     /** The same, with a choice among the others in view. */
-    Circumstances with(Optional<DataNode> other) {
-      return new Circumstances(
+    SelectionContext with(Optional<DataNode> other) {
+      return new SelectionContext(
           now,
           primaryDown,
           primaryDownMillis,
@@ -126,21 +126,21 @@ public final class ReplicaSelection {
   record Choice(Optional<DataNode> best, List<Verdict> verdicts) {}
 
   /** The best of those that are fit; empty when none is. */
-  public static Optional<DataNode> select(List<DataNode> replicas, Circumstances c) {
+  public static Optional<DataNode> select(List<DataNode> replicas, SelectionContext c) {
     return replicas.stream().filter(replica -> exclusion(replica, c).isEmpty()).min(order(c));
   }
 
   /** The best of those that are fit, and for each replica why it is that one or is not. */
-  static Choice choose(List<DataNode> replicas, Circumstances c) {
+  static Choice choose(List<DataNode> replicas, SelectionContext c) {
     return new Choice(select(replicas, c), Verdicts.of(replicas, c));
   }
 
-  public static boolean isFit(DataNode replica, Circumstances c) {
+  public static boolean isFit(DataNode replica, SelectionContext c) {
     return exclusion(replica, c).isEmpty();
   }
 
   /** Why a replica is out of the question; empty when it is fit. */
-  static Optional<Exclusion> exclusion(DataNode replica, Circumstances c) {
+  static Optional<Exclusion> exclusion(DataNode replica, SelectionContext c) {
     if (replica.isDown()) {
       return Optional.of(Exclusion.DOWN);
     }
@@ -174,7 +174,7 @@ public final class ReplicaSelection {
         : unfitData(replica, c);
   }
 
-  private static Optional<Exclusion> unfitData(DataNode replica, Circumstances c) {
+  private static Optional<Exclusion> unfitData(DataNode replica, SelectionContext c) {
     Optional<Kinship> kinship = kinship(replica, c);
     boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
     boolean empty = replica.info().keys().equals(OptionalLong.of(0));
@@ -190,7 +190,7 @@ public final class ReplicaSelection {
   }
 
   /** Whether a replica has data of the time before the primary's, or before its own restart. */
-  private static boolean isOlder(DataNode replica, Optional<Kinship> kinship, Circumstances c) {
+  private static boolean isOlder(DataNode replica, Optional<Kinship> kinship, SelectionContext c) {
     if (kinship.isEmpty()) {
       return false;
     }
@@ -229,12 +229,12 @@ public final class ReplicaSelection {
   }
 
   /** Whether another replica has followed further from where this one stopped. */
-  private static boolean isOutdated(DataNode replica, Circumstances c) {
+  private static boolean isOutdated(DataNode replica, SelectionContext c) {
     return replica.info().history().map(h -> c.continued.contains(h.id())).orElse(false);
   }
 
   /** Whether somebody has made it a primary in this one's place already. */
-  private static boolean continues(DataNode replica, Circumstances c) {
+  private static boolean continues(DataNode replica, SelectionContext c) {
     return c.lineage
         .flatMap(l -> replica.info().history().map(h -> h.previousId().equals(l.id())))
         .orElse(false);
@@ -250,15 +250,15 @@ public final class ReplicaSelection {
     return replica.role().hasFollowed() && unnamed && replica.info().keys().orElse(0) > 0;
   }
 
-  static long longestSilence(Circumstances c) {
+  static long longestSilence(SelectionContext c) {
     return RECENT_PINGS * c.pingPeriod;
   }
 
-  static long oldestInfo(Circumstances c) {
+  static long oldestInfo(SelectionContext c) {
     return c.primaryDown ? RECENT_PINGS * c.pingPeriod : RECENT_INFOS * c.infoPeriod;
   }
 
-  static long longestWithoutLink(Circumstances c) {
+  static long longestWithoutLink(SelectionContext c) {
     return c.primaryDownMillis + PATIENCES_WITHOUT_LINK * c.downAfterMillis;
   }
 
@@ -271,7 +271,7 @@ public final class ReplicaSelection {
     RUN_ID,
     ADDRESS;
 
-    private Comparator<DataNode> comparator(Circumstances c) {
+    private Comparator<DataNode> comparator(SelectionContext c) {
       return switch (this) {
         case LINEAGE -> Comparator.comparingInt(replica -> doubt(replica, c));
         case REFUSAL -> Comparator.comparing(replica -> replica.task().refusedPromotion());
@@ -286,7 +286,7 @@ public final class ReplicaSelection {
     }
   }
 
-  private static List<Criterion> criteria(Circumstances c) {
+  private static List<Criterion> criteria(SelectionContext c) {
     List<Criterion> all = new ArrayList<>(List.of(Criterion.values()));
     if (c.offsetFirst) {
       Collections.swap(all, all.indexOf(Criterion.PRIORITY), all.indexOf(Criterion.OFFSET));
@@ -294,7 +294,7 @@ public final class ReplicaSelection {
     return all;
   }
 
-  static Comparator<DataNode> order(Circumstances c) {
+  static Comparator<DataNode> order(SelectionContext c) {
     return criteria(c).stream()
         .map(criterion -> criterion.comparator(c))
         .reduce(Comparator::thenComparing)
@@ -302,7 +302,7 @@ public final class ReplicaSelection {
   }
 
   /** What decides between two fit replicas. */
-  static Criterion decisive(DataNode better, DataNode other, Circumstances c) {
+  static Criterion decisive(DataNode better, DataNode other, SelectionContext c) {
     return criteria(c).stream()
         .filter(criterion -> criterion.comparator(c).compare(better, other) != 0)
         .findFirst()
@@ -313,7 +313,7 @@ public final class ReplicaSelection {
    * How doubtful it is that the replica holds the primary's data; 0 is certain, and below that is
    * one which holds data that the primary itself has lost, or has succeeded it already.
    */
-  static int doubt(DataNode replica, Circumstances c) {
+  static int doubt(DataNode replica, SelectionContext c) {
     if (KeptWrites.areTheLast(replica) || Lossless.isSuccessor(replica)) {
       return -1;
     }
@@ -321,7 +321,7 @@ public final class ReplicaSelection {
     return replica.info().isIncomplete() ? Math.max(2, doubt) : doubt;
   }
 
-  private static int doubtOfLineage(DataNode replica, Circumstances c) {
+  private static int doubtOfLineage(DataNode replica, SelectionContext c) {
     Optional<Kinship> kinship = kinship(replica, c);
     if (kinship.isEmpty()) {
       if (isLeftBehind(replica)) {
@@ -358,7 +358,7 @@ public final class ReplicaSelection {
                         || node.info().keys().equals(OptionalLong.of(0)));
   }
 
-  static Optional<Kinship> kinship(DataNode replica, Circumstances c) {
+  static Optional<Kinship> kinship(DataNode replica, SelectionContext c) {
     Optional<Kinship> plain = c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));
     boolean isAsGoodAsPrior =
         plain.equals(Optional.of(Kinship.FOREIGN))

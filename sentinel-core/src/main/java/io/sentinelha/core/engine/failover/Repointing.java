@@ -8,15 +8,15 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -31,12 +31,12 @@ public final class Repointing {
 
   private Repointing() {}
 
-  static void run(Context ctx, WatchedPrimary primary, Reconfiguring stage, Agenda agenda) {
+  static void run(Context ctx, WatchedPrimary primary, Reconfiguring stage, NextDeadline deadline) {
     if (!ctx.durability.isSafe(stage.moved())) {
       return; // Woken again when the save is done.
     }
     boolean timeIsUp =
-        agenda.due(ctx.now, stage.since() + primary.settings.failoverTimeoutMillis() + 1);
+        deadline.due(ctx.now, stage.since() + primary.settings.failoverTimeoutMillis() + 1);
     if (stage.promoted().isDown() && !timeIsUp) {
       return; // Nobody can follow it now. If it stays away, it must be failed over in its turn.
     }
@@ -45,7 +45,7 @@ public final class Repointing {
       return;
     }
     if (!stage.formerDemoted()) {
-      if (isWorthTellingFirst(ctx, primary, stage, agenda)
+      if (isWorthTellingFirst(ctx, primary, stage, deadline)
           || (!timeIsUp && Standby.mayHaveUndone(ctx, primary, stage))
           || !Affirmation.isConfirmed(ctx, primary)) {
         return;
@@ -54,7 +54,7 @@ public final class Repointing {
       demoteFormer(ctx, primary, stage);
       return; // The stage is entered anew and looked at again.
     }
-    expire(ctx, primary, agenda);
+    expire(ctx, primary, deadline);
     if (hasLostWrites(primary, stage)) {
       primary.touch(); // It is failed over in its turn.
     } else if (timeIsUp) {
@@ -88,18 +88,18 @@ public final class Repointing {
    * Its connections are cut only once: a client that was sent back to it would stay with it.
    */
   private static boolean isWorthTellingFirst(
-      Context ctx, WatchedPrimary primary, Reconfiguring stage, Agenda agenda) {
-    return primary.handover() instanceof Handover.Promoting
-        && !primary.opinions().stream().allMatch(o -> hasHeard(ctx, o, stage, agenda))
-        && !agenda.due(ctx.now, stage.since() + NEWS_MILLIS);
+      Context ctx, WatchedPrimary primary, Reconfiguring stage, NextDeadline deadline) {
+    return primary.drain() instanceof WriteDrain.Promoting
+        && !primary.peerStates().stream().allMatch(o -> hasHeard(ctx, o, stage, deadline))
+        && !deadline.due(ctx.now, stage.since() + NEWS_MILLIS);
   }
 
   private static boolean hasHeard(
-      Context ctx, Opinion opinion, Reconfiguring stage, Agenda agenda) {
-    return opinion.isDown()
-        || (opinion.peer.isOurKind
-            ? !stage.epoch().isAfter(opinion.configEpoch)
-            : agenda.due(ctx.now, stage.since() + PLAIN_NEWS_MILLIS));
+      Context ctx, PeerState peerState, Reconfiguring stage, NextDeadline deadline) {
+    return peerState.isDown()
+        || (peerState.peer.isOurKind
+            ? !stage.epoch().isAfter(peerState.configEpoch)
+            : deadline.due(ctx.now, stage.since() + PLAIN_NEWS_MILLIS));
   }
 
   /**
@@ -139,11 +139,11 @@ public final class Repointing {
   }
 
   /** A replica that made no progress for long is counted as done, so that the others go on. */
-  private static void expire(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  private static void expire(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     long timeout = ctx.tuning.of(Period.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : primary.replicas()) {
       if (replica.task().reconfiguration() == Reconfiguration.SENT
-          && agenda.due(ctx.now, replica.task().since() + timeout + 1)) {
+          && deadline.due(ctx.now, replica.task().since() + timeout + 1)) {
         ctx.announce(Notices.node(Level.NOTICE, "-slave-reconf-sent-timeout", primary, replica));
         primary.observer.noteNode(What.REPLICA_TIMED_OUT, replica);
         replica.reconfigure(Reconfiguration.DONE, ctx.now);

@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
@@ -15,7 +15,7 @@ final class Shortfall {
 
   /** Whether the best one that is fit lacks something that another one has. */
   static boolean isBehind(
-      WatchedPrimary primary, DataNode best, List<DataNode> candidates, Circumstances c) {
+      WatchedPrimary primary, DataNode best, List<DataNode> candidates, SelectionContext c) {
     if (KeptWrites.areRanked(primary)) {
       return !KeptWrites.areTheLast(best);
     }
@@ -46,7 +46,8 @@ final class Shortfall {
             .orElse(0L);
     // Where one replica confirms, somebody has acknowledged all that a primary was promoted with.
     boolean isAnybodySuspect =
-        primary.settings.enforcedGuard().syncReplicas() == 1 && leading.comeback.before().isEmpty();
+        primary.settings.enforcedGuard().syncReplicas() == 1
+            && leading.restartTracker.before().isEmpty();
     long forgetful =
         candidates.stream()
             .filter(
@@ -70,7 +71,7 @@ final class Shortfall {
         && !restarted.recovery.isMadeUpForBy(best.info().offset());
   }
 
-  private static boolean hasMore(DataNode other, DataNode best, Circumstances c) {
+  private static boolean hasMore(DataNode other, DataNode best, SelectionContext c) {
     int doubt = ReplicaSelection.doubt(other, c) - ReplicaSelection.doubt(best, c);
     return doubt < 0
         || (doubt == 0 && other.info().offset() > best.info().offset())
@@ -83,7 +84,7 @@ final class Shortfall {
    * Whether the best one has not even all that the primary began with, and another one has more of
    * that, as the primary before it does.
    */
-  private static boolean hasMoreFromBefore(DataNode other, DataNode best, Circumstances c) {
+  private static boolean hasMoreFromBefore(DataNode other, DataNode best, SelectionContext c) {
     if (ReplicaSelection.kinship(best, c).filter(k -> k != History.Kinship.FOREIGN).isEmpty()) {
       return false;
     }
@@ -96,11 +97,11 @@ final class Shortfall {
    * Whether a replica's stream may be one that the primary began in restarts that were not seen
    * here.
    */
-  private static boolean mayBeNewer(DataNode other, DataNode best, Circumstances c) {
+  private static boolean mayBeNewer(DataNode other, DataNode best, SelectionContext c) {
     boolean isUnexplained =
         ReplicaSelection.isLinkedLately(other)
             && ReplicaSelection.kinship(other, c).equals(Optional.of(History.Kinship.FOREIGN))
-            && other.primary.node().comeback.lost(other.primary).isEmpty();
+            && other.primary.node().restartTracker.lost(other.primary).isEmpty();
     if (!isUnexplained) {
       return false;
     }
@@ -117,7 +118,8 @@ final class Shortfall {
    * earlier one of that: offsets go on through the primary's restarts, and it may have been the
    * only one to follow the last.
    */
-  private static boolean mayHaveKeptANewerStream(DataNode other, DataNode best, Circumstances c) {
+  private static boolean mayHaveKeptANewerStream(
+      DataNode other, DataNode best, SelectionContext c) {
     boolean isOfThePrimary =
         ReplicaSelection.kinship(best, c).equals(Optional.of(History.Kinship.SAME));
     return other.role().reported() == Role.REPLICA
@@ -130,6 +132,6 @@ final class Shortfall {
             .history()
             .map(History::id)
             .equals(best.info().history().map(History::previousId))
-        && other.primary.node().comeback.lost(other.primary).isEmpty();
+        && other.primary.node().restartTracker.lost(other.primary).isEmpty();
   }
 }

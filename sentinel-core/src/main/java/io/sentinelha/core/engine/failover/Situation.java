@@ -3,10 +3,10 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,16 +19,16 @@ public final class Situation {
   private Situation() {}
 
   /** What the choice of a replica depends on at this moment. */
-  public static Circumstances of(Context ctx, WatchedPrimary primary) {
-    Circumstances usual =
+  public static SelectionContext of(Context ctx, WatchedPrimary primary) {
+    SelectionContext usual =
         of(ctx, primary, primary.settings.offsetFirst() || primary.settings.isLossless());
     return wouldLoseWrites(primary, usual) ? of(ctx, primary, true) : usual;
   }
 
-  private static Circumstances of(Context ctx, WatchedPrimary primary, boolean offsetFirst) {
+  private static SelectionContext of(Context ctx, WatchedPrimary primary, boolean offsetFirst) {
     DataNode node = primary.node();
-    Circumstances plain =
-        new Circumstances(
+    SelectionContext plain =
+        new SelectionContext(
             ctx.now,
             primary.isDown(),
             primary.isDown() ? downMillis(ctx.now, node) : 0,
@@ -56,7 +56,7 @@ public final class Situation {
     if (reported.isEmpty()) {
       return reported;
     }
-    Optional<History> lost = primary.node().comeback.lost(primary);
+    Optional<History> lost = primary.node().restartTracker.lost(primary);
     if (lost.isPresent()) {
       return lost; // Who has copied what the primary came back with has lost it, too.
     }
@@ -93,13 +93,12 @@ public final class Situation {
   /**
    * Whether the usual choice in a planned failover lacks writes, and will not get them any more.
    */
-  private static boolean wouldLoseWrites(WatchedPrimary primary, Circumstances usual) {
-    return primary.handover() != Handover.NONE
+  private static boolean wouldLoseWrites(WatchedPrimary primary, SelectionContext usual) {
+    return primary.drain() != WriteDrain.NONE
         && ReplicaSelection.select(List.copyOf(primary.replicas()), usual)
             .filter(
                 best ->
-                    !best.info().replicationUp()
-                        || primary.handover() instanceof Handover.Promoting)
+                    !best.info().replicationUp() || primary.drain() instanceof WriteDrain.Promoting)
             .filter(
                 best ->
                     primary.replicas().stream()

@@ -2,8 +2,8 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Notices;
@@ -45,7 +45,7 @@ public final class Standby {
     }
   }
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (primary.standby().isEmpty()) {
       return;
     }
@@ -58,7 +58,7 @@ public final class Standby {
       primary.endStandby();
       return;
     }
-    agenda.at(ctx.now + LOOK_MILLIS);
+    deadline.at(ctx.now + LOOK_MILLIS);
     if (!primary.isIdle() || primary.isDown()) {
       return;
     }
@@ -81,7 +81,7 @@ public final class Standby {
       return false;
     }
     long knowing =
-        primary.opinions().stream()
+        primary.peerStates().stream()
             .filter(o -> !o.peer.isOurKind || o.configEpoch.equals(stage.epoch()))
             .count();
     return 1 + knowing < Ballot.majority(primary.voters());
@@ -90,13 +90,13 @@ public final class Standby {
   /** Before the pause is over; the voters notice one after the other, so that one stands. */
   private static boolean isLeaderLost(Context ctx, WatchedPrimary primary, SwitchoverVote vote) {
     long before =
-        primary.opinions().stream()
-            .map(opinion -> opinion.peer.runId)
+        primary.peerStates().stream()
+            .map(peerState -> peerState.peer.runId)
             .filter(id -> !id.equals(vote.leader()) && id.compareTo(ctx.myId) < 0)
             .count();
     return primary
-        .opinion(vote.leader())
-        .map(opinion -> opinion.peer.link)
+        .peerState(vote.leader())
+        .map(peerState -> peerState.peer.link)
         .filter(link -> link.isSilent())
         .filter(
             link -> {

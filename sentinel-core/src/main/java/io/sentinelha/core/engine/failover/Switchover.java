@@ -4,18 +4,18 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
-import io.sentinelha.core.engine.model.Failover.Ordering;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
+import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.SwitchoverOrder;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ public final class Switchover {
       String words) {
 
     ctx.announce(Notices.primary(Level.WARNING, "+switchover", primary, words));
-    Election.stand(ctx, primary, new SwitchoverOrder(requestId, to, ctx.now + millis, millis));
+    Election.stand(ctx, primary, new SwitchoverRequest(requestId, to, ctx.now + millis, millis));
     primary.touch();
   }
 
@@ -79,9 +79,9 @@ public final class Switchover {
     if (isOutOfReach(primary)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
-    Circumstances circumstances = Situation.of(ctx, primary);
+    SelectionContext selection = Situation.of(ctx, primary);
     if (to.isEmpty()) {
-      return ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances).isPresent()
+      return ReplicaSelection.select(List.copyOf(primary.replicas()), selection).isPresent()
           ? Optional.empty()
           : Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
@@ -89,7 +89,7 @@ public final class Switchover {
     if (wanted.isEmpty()) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is no replica of this master");
     }
-    return ReplicaSelection.exclusion(wanted.get(), circumstances)
+    return ReplicaSelection.exclusion(wanted.get(), selection)
         .map(Exclusion::text)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
@@ -100,19 +100,19 @@ public final class Switchover {
 
   /** The replica that is to be promoted; the best one unless one was asked for. */
   static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
-    Circumstances circumstances = Situation.of(ctx, primary);
-    Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverOrder::to);
+    SelectionContext selection = Situation.of(ctx, primary);
+    Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverRequest::to);
     return to.isEmpty()
-        ? ReplicaSelection.select(List.copyOf(primary.replicas()), circumstances)
-        : to.flatMap(primary::replica).filter(r -> ReplicaSelection.isFit(r, circumstances));
+        ? ReplicaSelection.select(List.copyOf(primary.replicas()), selection)
+        : to.flatMap(primary::replica).filter(r -> ReplicaSelection.isFit(r, selection));
   }
 
   /** Tells whoever waits, and sees to it that writes go on in time. */
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (primary.failover().switchover().isEmpty()) {
       return;
     }
-    SwitchoverOrder order = primary.failover().switchover().get();
+    SwitchoverRequest order = primary.failover().switchover().get();
     Failover stage = primary.failover();
     if (stage instanceof Failover.Idle interrupted) {
       primary.advance(interrupted.withoutSwitchover());
@@ -120,7 +120,7 @@ public final class Switchover {
     } else if (stage instanceof Reconfiguring r && r.formerDemoted() && order.requestId() != 0) {
       ctx.answer(order.requestId(), Reply.OK);
       primary.advance(r.withSwitchoverAnswered());
-    } else if (mayGoBack(stage) && agenda.due(ctx.now, order.until())) {
+    } else if (mayGoBack(stage) && deadline.due(ctx.now, order.until())) {
       Promotion.abort(
           ctx,
           primary,
@@ -133,19 +133,21 @@ public final class Switchover {
 
   /** It took place. With few replicas that may come before whoever waits was told. */
   static void ended(Context ctx, Reconfiguring stage) {
-    long requestId = stage.switchover().map(SwitchoverOrder::requestId).orElse(0L);
+    long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
     if (requestId != 0) {
       ctx.answer(requestId, Reply.OK);
     }
   }
 
   private static boolean mayGoBack(Failover stage) {
-    return stage instanceof Electing || stage instanceof Selecting || stage instanceof Ordering;
+    return stage instanceof Electing
+        || stage instanceof Selecting
+        || stage instanceof SendingPromotion;
   }
 
   /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
   static void failed(
-      Context ctx, WatchedPrimary primary, Optional<SwitchoverOrder> ended, String why) {
+      Context ctx, WatchedPrimary primary, Optional<SwitchoverRequest> ended, String why) {
     if (ended.isPresent()) {
       long requestId = ended.get().requestId();
       PlannedFailover.stop(ctx, primary);

@@ -5,8 +5,8 @@ import io.sentinelha.core.engine.Account.Verdict.Judgement;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ public final class Verdicts {
 
   private Verdicts() {}
 
-  public static List<Verdict> of(List<DataNode> replicas, Circumstances c) {
+  public static List<Verdict> of(List<DataNode> replicas, SelectionContext c) {
     List<DataNode> fit =
         replicas.stream()
             .filter(r -> ReplicaSelection.exclusion(r, c).isEmpty())
@@ -46,7 +46,7 @@ public final class Verdicts {
     return List.copyOf(verdicts);
   }
 
-  private static String figures(Exclusion why, DataNode replica, Circumstances c) {
+  private static String figures(Exclusion why, DataNode replica, SelectionContext c) {
     LinkView link = replica.link.view();
     return switch (why) {
       case DOWN -> ", for " + (c.now() - replica.health().downSince()) + " ms";
@@ -90,7 +90,7 @@ public final class Verdicts {
     return moment == Times.NEVER ? "never" : (now - moment) + " ms ago";
   }
 
-  private static String merits(DataNode replica, Circumstances c) {
+  private static String merits(DataNode replica, SelectionContext c) {
     return lineage(replica, c)
         + ", priority "
         + replica.info().priority()
@@ -101,7 +101,7 @@ public final class Verdicts {
         + " ms old";
   }
 
-  private static String inferiority(DataNode best, DataNode other, Circumstances c) {
+  private static String inferiority(DataNode best, DataNode other, SelectionContext c) {
     return switch (ReplicaSelection.decisive(best, other, c)) {
       case LINEAGE -> lineage(other, c) + "; the chosen one: " + lineage(best, c);
       case REFUSAL -> "it has refused to be promoted";
@@ -132,7 +132,7 @@ public final class Verdicts {
     };
   }
 
-  private static String lineage(DataNode replica, Circumstances c) {
+  private static String lineage(DataNode replica, SelectionContext c) {
     if (replica.info().isIncomplete()) {
       return "lacks what a command of the master did that it cannot run";
     }

@@ -7,8 +7,8 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
@@ -46,7 +46,7 @@ public final class Voting {
     }
     if (found.isEmpty() || question.candidate().equals(NOBODY)) {
       ctx.answer(question.requestId(), new Reply.DownState(down, NOBODY, 0));
-      found.ifPresent(primary -> Questions.askBack(ctx, primary));
+      found.ifPresent(primary -> DownQueries.askBack(ctx, primary));
       return;
     }
     WatchedPrimary primary = found.get();
@@ -66,7 +66,7 @@ public final class Voting {
   }
 
   private boolean mayVote(WatchedPrimary primary, Event.IsDownAsked question, Epoch asked) {
-    if (!question.ordered() && Restraints.of(ctx, primary).isPresent()) {
+    if (!question.ordered() && FailoverInhibitors.of(ctx, primary).isPresent()) {
       return false;
     }
     if (primary.settings.isLossless() && primary.failover() instanceof Failover.Reconfiguring) {
@@ -87,7 +87,7 @@ public final class Voting {
       ctx.electionEpoch = asked;
     }
     // Among ourselves, an election is not void because another primary's has begun a newer epoch.
-    boolean isOurs = primary.opinion(candidate).map(o -> o.peer.isOurKind).orElse(false);
+    boolean isOurs = primary.peerState(candidate).map(o -> o.peer.isOurKind).orElse(false);
     boolean counts = isOurs && asked.isAfter(primary.configEpoch);
     Votes after =
         mayVote(primary, question, asked)
@@ -127,13 +127,13 @@ public final class Voting {
 
   /** A peer answered our own question. */
   public void answered(Peer peer, Event.IsDownAnswered answer) {
-    Optional<Opinion> found = peer.opinionOf(answer.primaryId());
+    Optional<PeerState> found = peer.stateOf(answer.primaryId());
     if (found.isEmpty()) {
       return; // We stopped watching that primary meanwhile.
     }
-    Opinion opinion = found.get();
-    WatchedPrimary primary = opinion.primary();
-    boolean isAboutPresent = opinion.answered(ctx.now, answer.down());
+    PeerState peerState = found.get();
+    WatchedPrimary primary = peerState.primary();
+    boolean isAboutPresent = peerState.answered(ctx.now, answer.down());
     boolean named = !answer.leader().equals(NOBODY);
     if (isAboutPresent) {
       primary.observer.peerSays(peer, answer.down());
@@ -142,7 +142,7 @@ public final class Voting {
         peer, named ? Optional.of(answer.leader()) : Optional.empty(), answer.leaderEpoch());
     if (named && ctx.isVoter(peer.runId) && ctx.currentEpoch.believes(answer.leaderEpoch())) {
       Epoch epoch = new Epoch(answer.leaderEpoch());
-      opinion.voted(answer.leader(), epoch);
+      peerState.voted(answer.leader(), epoch);
       Election.voteHeard(primary, peer.runId, answer.leader(), epoch);
     }
     primary.touch();

@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.SupervisorView;
-import io.sentinelha.core.engine.account.Chronicle;
+import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.Lossless;
@@ -23,12 +23,12 @@ import io.sentinelha.core.engine.failover.Voting;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Link;
-import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Pace;
 import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
-import io.sentinelha.core.engine.watch.Gossip;
 import io.sentinelha.core.engine.watch.GuardKeeper;
+import io.sentinelha.core.engine.watch.HelloHandler;
 import io.sentinelha.core.engine.watch.Reports;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class Engine {
 
   private final Context ctx;
   private final Directory directory;
-  private final Gossip gossip;
+  private final HelloHandler hellos;
   private final Voting voting;
   private final Operations operations;
   private final Saves saves;
@@ -69,8 +69,8 @@ public final class Engine {
   public Engine(DurableState loaded, int listenPort, RandomGenerator random, long now) {
     this.ctx = new Context(loaded, listenPort, random);
     this.ctx.now = now;
-    this.directory = new Directory(ctx, Chronicle::new);
-    this.gossip = new Gossip(ctx, directory);
+    this.directory = new Directory(ctx, FailoverRecorder::new);
+    this.hellos = new HelloHandler(ctx, directory);
     this.voting = new Voting(ctx, directory);
     this.operations = new Operations(ctx, directory);
     this.saves = new Saves(ctx, directory);
@@ -93,7 +93,7 @@ public final class Engine {
       case SLOW_START -> operations.beginWatch();
       case NOTHING -> {}
     }
-    ctx.storm.look(ctx.now, directory.primaries().size(), directory::countDown);
+    ctx.throttle.look(ctx.now, directory.primaries().size(), directory::countDown);
     dispatch(event);
     ctx.timers.run(ctx.now, rounds::look);
     ctx.durability.flush(ctx.now, this::durable, ctx.pending());
@@ -165,7 +165,7 @@ public final class Engine {
       return; // Time is all it brought.
     }
     if (event instanceof Event.Heard e) {
-      ctx.hearing.heard(e.until());
+      ctx.loopLag.heard(e.until());
       return;
     }
     boolean handled = dispatchLink(event) || dispatchPeer(event) || dispatchOrder(event);
@@ -216,16 +216,16 @@ public final class Engine {
       presentPeer(e.link(), e.attempt()).ifPresent(peer -> voting.answered(peer, e));
     } else if (event instanceof Event.IsDownFailed e) {
       presentPeer(e.link(), e.attempt())
-          .flatMap(peer -> peer.opinionOf(e.primaryId()))
-          .ifPresent(Opinion::askFailed);
+          .flatMap(peer -> peer.stateOf(e.primaryId()))
+          .ifPresent(PeerState::askFailed);
     } else if (event instanceof Event.FailoversPaused e) {
       presentPeer(e.link(), e.attempt())
-          .flatMap(peer -> peer.opinionOf(e.primaryId()))
-          .ifPresent(opinion -> Pauses.answered(opinion, e));
+          .flatMap(peer -> peer.stateOf(e.primaryId()))
+          .ifPresent(peerState -> Pauses.answered(peerState, e));
     } else if (event instanceof Event.HelloHeard e) {
       onHelloHeard(e);
     } else if (event instanceof Event.HelloTold e) {
-      gossip.hear(e.payload());
+      hellos.hear(e.payload());
     } else if (event instanceof Event.PrimaryLeaves e) {
       node(e.link(), ChannelKind.PUBSUB, e.attempt())
           .ifPresent(
@@ -331,7 +331,7 @@ public final class Engine {
 
   private void touch(Peer peer) {
     ctx.timers.set(peer, ctx.now);
-    peer.opinions().forEach(opinion -> opinion.primary().touch());
+    peer.peerStates().forEach(peerState -> peerState.primary().touch());
   }
 
   private void onPing(Event.PingAnswered e) {
@@ -351,7 +351,7 @@ public final class Engine {
         .ifPresent(
             peer -> {
               peer.link.pingAnswered(ctx.now, e.reply());
-              peer.opinions().forEach(o -> lifeSign(o.primary(), o.isDown(), peer.link));
+              peer.peerStates().forEach(o -> lifeSign(o.primary(), o.isDown(), peer.link));
               if (peer.link.isCrowded()) {
                 touch(peer);
               }
@@ -399,7 +399,7 @@ public final class Engine {
               peer.isOurKind = e.info().map(NodeInfo::isOurKind).orElse(false);
               peer.isPlain = e.info().filter(info -> !info.isInCluster()).isPresent();
               peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
-              peer.opinions().forEach(opinion -> opinion.primary().viewChanged());
+              peer.peerStates().forEach(peerState -> peerState.primary().viewChanged());
             });
   }
 
@@ -414,12 +414,12 @@ public final class Engine {
       return;
     }
     presentPeer(e.link(), e.attempt())
-        .flatMap(peer -> peer.opinionOf(e.primaryId()))
+        .flatMap(peer -> peer.stateOf(e.primaryId()))
         .ifPresent(
-            opinion -> {
-              long period = Pace.helloToPeer(ctx, opinion.peer.references());
-              long next = opinion.hello.answered(ctx, period);
-              helloAnswered(opinion.primary(), false, next, opinion.peer.link);
+            peerState -> {
+              long period = Pace.helloToPeer(ctx, peerState.peer.references());
+              long next = peerState.hello.answered(ctx, period);
+              helloAnswered(peerState.primary(), false, next, peerState.peer.link);
             });
   }
 
@@ -433,7 +433,7 @@ public final class Engine {
         .ifPresent(
             node -> {
               node.link.heardOnPubsub(ctx.now);
-              gossip.hear(e.payload());
+              hellos.hear(e.payload());
             });
   }
 

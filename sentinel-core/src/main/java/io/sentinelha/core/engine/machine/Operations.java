@@ -23,10 +23,10 @@ import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ final class Operations {
   void beginWatch() {
     for (WatchedPrimary primary : directory.primaries()) {
       primary.nodes().forEach(node -> node.link.giveCredit(ctx.now));
-      primary.opinions().forEach(opinion -> opinion.peer.link.giveCredit(ctx.now));
+      primary.peerStates().forEach(peerState -> peerState.peer.link.giveCredit(ctx.now));
     }
   }
 
@@ -149,7 +149,7 @@ final class Operations {
     for (String name : order.names()) {
       Optional<WatchedPrimary> primary = directory.primary(name);
       if (primary.isPresent()) {
-        List.copyOf(primary.get().opinions()).forEach(directory::forget);
+        List.copyOf(primary.get().peerStates()).forEach(directory::forget);
         primary.get().reset();
         primary.get().touch();
         ctx.announce(Notices.primary(Level.WARNING, "+reset-master", primary.get()));
@@ -205,7 +205,7 @@ final class Operations {
   }
 
   private static boolean isBusy(WatchedPrimary primary) {
-    return !primary.isIdle() || primary.handover() != Handover.NONE;
+    return !primary.isIdle() || primary.drain() != WriteDrain.NONE;
   }
 
   void pauseFailovers(Event.PauseFailovers order) {

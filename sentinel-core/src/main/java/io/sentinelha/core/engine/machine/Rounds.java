@@ -1,14 +1,14 @@
 package io.sentinelha.core.engine.machine;
 
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Timers.Sleeper;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.failover.Affirmation;
+import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
-import io.sentinelha.core.engine.failover.Questions;
 import io.sentinelha.core.engine.failover.Standby;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.Directory;
@@ -16,47 +16,47 @@ import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.watch.DownDetection;
 import io.sentinelha.core.engine.watch.GuardKeeper;
-import io.sentinelha.core.engine.watch.Upkeep;
+import io.sentinelha.core.engine.watch.Heartbeats;
 
 /** Calls the rules, in a fixed order, for what something happened to or what is due. */
 final class Rounds {
 
   private final Context ctx;
-  private final Upkeep upkeep;
+  private final Heartbeats heartbeats;
 
   Rounds(Context ctx, Directory directory) {
     this.ctx = ctx;
-    this.upkeep = new Upkeep(ctx, directory.nodes());
+    this.heartbeats = new Heartbeats(ctx, directory.nodes());
   }
 
   /** Looks at everything that concerns one primary or one peer; says when to look again. */
-  long look(Sleeper sleeper) {
-    Agenda agenda = new Agenda();
-    if (sleeper instanceof WatchedPrimary primary) {
-      look(primary, agenda);
-    } else if (sleeper instanceof Peer peer) {
-      upkeep.run(peer, agenda);
+  long look(Schedulable scheduled) {
+    NextDeadline deadline = new NextDeadline();
+    if (scheduled instanceof WatchedPrimary primary) {
+      look(primary, deadline);
+    } else if (scheduled instanceof Peer peer) {
+      heartbeats.run(peer, deadline);
     } else {
-      throw new AssertionError("nobody looks at " + sleeper);
+      throw new AssertionError("nobody looks at " + scheduled);
     }
-    return agenda.next();
+    return deadline.next();
   }
 
-  private void look(WatchedPrimary primary, Agenda agenda) {
+  private void look(WatchedPrimary primary, NextDeadline deadline) {
     primary.looked();
-    Pauses.run(ctx, primary, agenda);
+    Pauses.run(ctx, primary, deadline);
     if (!ctx.tilt.isActive()) {
-      DownDetection.run(ctx, primary, agenda);
-      PlannedFailover.run(ctx, primary, agenda);
-      Election.run(ctx, primary, agenda);
-      Promotion.run(ctx, primary, agenda);
-      Switchover.run(ctx, primary, agenda);
-      Affirmation.run(ctx, primary, agenda);
-      Standby.run(ctx, primary, agenda);
-      GuardKeeper.run(ctx, primary, agenda);
-      Questions.run(ctx, primary, agenda);
+      DownDetection.run(ctx, primary, deadline);
+      PlannedFailover.run(ctx, primary, deadline);
+      Election.run(ctx, primary, deadline);
+      Promotion.run(ctx, primary, deadline);
+      Switchover.run(ctx, primary, deadline);
+      Affirmation.run(ctx, primary, deadline);
+      Standby.run(ctx, primary, deadline);
+      GuardKeeper.run(ctx, primary, deadline);
+      DownQueries.run(ctx, primary, deadline);
     }
     // Last, because what was decided above may want a report or a hello at once.
-    upkeep.run(primary, agenda);
+    heartbeats.run(primary, deadline);
   }
 }

@@ -66,7 +66,7 @@ final class Saves {
 
   /** From when on everybody may hear that the primary has left that address. */
   private long whenToTell(WatchedPrimary primary, Endpoint former) {
-    boolean isMixed = primary.opinions().stream().anyMatch(o -> !o.peer.isOurKind);
+    boolean isMixed = primary.peerStates().stream().anyMatch(o -> !o.peer.isOurKind);
     Optional<DataNode> node =
         primary.node().address.equals(former)
             ? Optional.of(primary.node())

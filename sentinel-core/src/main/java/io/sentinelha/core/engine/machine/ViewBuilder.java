@@ -7,14 +7,14 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.FailoverInhibitors;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
-import io.sentinelha.core.engine.failover.Restraints;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -52,12 +52,9 @@ final class ViewBuilder {
   }
 
   private PrimaryView of(WatchedPrimary primary) {
-    ReplicaSelection.Circumstances circumstances = Situation.of(ctx, primary);
+    ReplicaSelection.SelectionContext selection = Situation.of(ctx, primary);
     int promotable =
-        (int)
-            primary.replicas().stream()
-                .filter(r -> ReplicaSelection.isFit(r, circumstances))
-                .count();
+        (int) primary.replicas().stream().filter(r -> ReplicaSelection.isFit(r, selection)).count();
     return new PrimaryView(
         primary.name,
         spokenAddress(primary),
@@ -70,8 +67,8 @@ final class ViewBuilder {
         primary.guardUnsatisfied,
         promotable,
         primary.replicas().stream().map(replica -> of(primary, replica)).toList(),
-        primary.opinions().stream().map(this::of).toList(),
-        Restraints.of(ctx, primary),
+        primary.peerStates().stream().map(this::of).toList(),
+        FailoverInhibitors.of(ctx, primary),
         primary.observer.lastLoss(),
         primary.observer.outage());
   }
@@ -123,18 +120,18 @@ final class ViewBuilder {
         : "reconf_" + stage.name().toLowerCase(Locale.ROOT);
   }
 
-  private PeerView of(Opinion opinion) {
+  private PeerView of(PeerState peerState) {
     return new PeerView(
-        opinion.peer.runId,
-        ctx.spoken(opinion.peer.address),
-        opinion.peer.link.view(),
-        opinion.peer.references(),
-        opinion.downSince,
-        opinion.saidDown(),
-        opinion.silentSince(),
-        opinion.votedFor(),
-        opinion.votedIn(),
-        opinion.peer.abstains,
-        opinion.peer.isPlain);
+        peerState.peer.runId,
+        ctx.spoken(peerState.peer.address),
+        peerState.peer.link.view(),
+        peerState.peer.references(),
+        peerState.downSince,
+        peerState.saidDown(),
+        peerState.silentSince(),
+        peerState.votedFor(),
+        peerState.votedIn(),
+        peerState.peer.abstains,
+        peerState.peer.isPlain);
   }
 }

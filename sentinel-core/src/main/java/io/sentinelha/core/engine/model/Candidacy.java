@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
@@ -35,14 +35,20 @@ public final class Candidacy {
    * @param othersFirst for how long others are let go first
    */
   public boolean isTime(
-      Context ctx, long failoverTimeout, boolean leaderIsDown, long othersFirst, Agenda agenda) {
-    if (votedFor.isPresent() && !leaderIsDown && !agenda.due(ctx.now, votedAt + failoverTimeout)) {
+      Context ctx,
+      long failoverTimeout,
+      boolean leaderIsDown,
+      long othersFirst,
+      NextDeadline deadline) {
+    if (votedFor.isPresent()
+        && !leaderIsDown
+        && !deadline.due(ctx.now, votedAt + failoverTimeout)) {
       return false;
     }
     if (plannedAt == Times.NEVER) {
       plannedAt = Math.max(ctx.now, notBefore);
     }
-    return agenda.due(ctx.now, plannedAt + othersFirst);
+    return deadline.due(ctx.now, plannedAt + othersFirst);
   }
 
   /** How many votes in a row were split. */
@@ -54,9 +60,10 @@ public final class Candidacy {
    * Whether the last attempt found no replica that could be promoted, so that another one needs
    * news of one. After a while it is made all the same.
    */
-  public boolean lacksReplica(long now, long failoverTimeout, Agenda agenda) {
+  public boolean lacksReplica(long now, long failoverTimeout, NextDeadline deadline) {
     return lackedReplicaAt != Times.NEVER
-        && !agenda.due(now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
+        && !deadline.due(
+            now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
   }
 
   /** Whether no attempt has failed since the primary went down. */

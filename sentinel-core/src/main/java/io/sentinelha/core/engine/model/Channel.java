@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.ChannelKind;
-import io.sentinelha.core.engine.context.Agenda;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 
 /** One connection of a link: whether it is there, and when to try again if not. */
@@ -45,8 +45,8 @@ final class Channel {
   }
 
   /** Whether it is time to open; names the moment if it is too early. */
-  boolean wantsOpening(long now, Agenda agenda) {
-    return state == State.CLOSED && agenda.due(now, retryAt);
+  boolean wantsOpening(long now, NextDeadline deadline) {
+    return state == State.CLOSED && deadline.due(now, retryAt);
   }
 
   void opening(long now, long retryMillis) {
@@ -75,10 +75,10 @@ final class Channel {
   }
 
   /** Whether this connection is open, at least {@code age} old, and silent for {@code silence}. */
-  boolean isStale(long now, long age, long silence, Agenda agenda) {
+  boolean isStale(long now, long age, long silence, NextDeadline deadline) {
     return state == State.OPEN
-        && agenda.due(now, openedAt + age)
-        && agenda.due(now, lastHeard + silence);
+        && deadline.due(now, openedAt + age)
+        && deadline.due(now, lastHeard + silence);
   }
 
   void pass(Archive archive) {

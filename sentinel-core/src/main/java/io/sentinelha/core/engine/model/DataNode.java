@@ -8,8 +8,8 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
@@ -43,10 +43,10 @@ public final class DataNode {
   public final Recovery recovery = new Recovery();
 
   /** Paces the commands that correct a wrong role. */
-  public final Insistence mending = new Insistence();
+  public final RetryBackoff roleRetry = new RetryBackoff();
 
   /** What a restarted master had before. */
-  public final Comeback comeback = new Comeback();
+  public final RestartTracker restartTracker = new RestartTracker();
 
   /** The replica's fence in a lossless group. */
   public final CutOff cutOff = new CutOff();
@@ -132,11 +132,11 @@ public final class DataNode {
   }
 
   /** Asks for INFO when the last request is older than the period. */
-  public void askInfo(Context ctx, long period, PrimarySettings settings, Agenda agenda) {
+  public void askInfo(Context ctx, long period, PrimarySettings settings, NextDeadline deadline) {
     if (isReportOutdated() || !link.canSend(1)) {
       return;
     }
-    if (infoPoll.sentAt == Times.NEVER || agenda.due(ctx.now, infoPoll.sentAt + period)) {
+    if (infoPoll.sentAt == Times.NEVER || deadline.due(ctx.now, infoPoll.sentAt + period)) {
       askInfoNow(ctx, settings);
     }
   }
@@ -236,7 +236,7 @@ public final class DataNode {
     }
     cutOff.takeReport(reply.fencedIn(), now);
     cutOff.reportCame();
-    comeback.reported(this, now);
+    restartTracker.reported(this, now);
   }
 
   /** The node reported its offset in another reply than INFO. */
@@ -305,8 +305,8 @@ public final class DataNode {
     health = health.afterSwitch();
     role = role.withHistory(role.hasLed(), role.hasFollowed(), false);
     task = NodeTask.NONE.withPointedAt(task.pointedAt());
-    mending.over();
-    comeback.over();
+    roleRetry.over();
+    restartTracker.over();
     wantInfo();
     hello.want();
   }
@@ -322,9 +322,9 @@ public final class DataNode {
     writePause = archive.value(WritePause.class, writePause);
     link.pass(archive);
     hello.pass(archive);
-    mending.pass(archive);
+    roleRetry.pass(archive);
     recovery.pass(archive);
     cutOff.pass(archive);
-    comeback.pass(archive);
+    restartTracker.pass(archive);
   }
 }

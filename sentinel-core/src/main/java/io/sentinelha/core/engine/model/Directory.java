@@ -83,7 +83,7 @@ public final class Directory {
   public void remove(WatchedPrimary primary) {
     primary.observer.close("an operator ended the watch");
     primaries.remove(primary.name);
-    List.copyOf(primary.opinions()).forEach(this::forget);
+    List.copyOf(primary.peerStates()).forEach(this::forget);
     primary.dropNodes();
     ctx.addressesChanged();
     ctx.timers.cancel(primary);
@@ -91,23 +91,23 @@ public final class Directory {
   }
 
   /** Makes a peer one of those that watch a primary. */
-  public Opinion introduce(WatchedPrimary primary, String runId, Endpoint address) {
+  public PeerState introduce(WatchedPrimary primary, String runId, Endpoint address) {
     Peer peer = peers.get(runId);
     if (peer == null || !peer.address.equals(address)) {
       peer = new Peer(ctx, runId, address);
       peers.put(runId, peer);
       peerByLink.put(peer.link.id, peer);
     }
-    Opinion opinion = Opinion.met(ctx, primary, peer);
-    primary.addOpinion(opinion);
+    PeerState peerState = PeerState.met(ctx, primary, peer);
+    primary.addPeerState(peerState);
     ctx.timers.set(peer, ctx.now);
-    return opinion;
+    return peerState;
   }
 
   /** The peer does not watch this primary any more; its link goes with the last one. */
-  public void forget(Opinion opinion) {
-    Peer peer = opinion.peer;
-    opinion.primary().removeOpinion(opinion);
+  public void forget(PeerState peerState) {
+    Peer peer = peerState.peer;
+    peerState.primary().removePeerState(peerState);
     if (peer.isKnownToNobody()) {
       peers.remove(peer.runId, peer);
       peerByLink.remove(peer.link.id);
@@ -117,7 +117,7 @@ public final class Directory {
   }
 
   public void forgetEverywhere(Peer peer) {
-    opinionsOf(peer).forEach(this::forget);
+    statesOf(peer).forEach(this::forget);
   }
 
   /**
@@ -128,8 +128,8 @@ public final class Directory {
   public int moveElsewhere(WatchedPrimary primary, Peer moved) {
     int updated = 0;
     for (WatchedPrimary other : primaries.values()) {
-      Optional<Opinion> stale =
-          other.opinion(moved.runId).filter(o -> o.peer != moved && other != primary);
+      Optional<PeerState> stale =
+          other.peerState(moved.runId).filter(o -> o.peer != moved && other != primary);
       if (stale.isPresent()) {
         forget(stale.get());
         introduce(other, moved.runId, moved.address);
@@ -154,7 +154,7 @@ public final class Directory {
             primary ->
                 Stream.concat(
                     primary.nodes().stream().map(node -> node.address),
-                    primary.opinions().stream().map(opinion -> opinion.peer.address)));
+                    primary.peerStates().stream().map(peerState -> peerState.peer.address)));
   }
 
   public int countDown() {
@@ -171,7 +171,7 @@ public final class Directory {
     }
     passPeers(archive);
     for (WatchedPrimary primary : primaries.values()) {
-      primary.passOpinions(archive, this::requirePeer);
+      primary.passPeerStates(archive, this::requirePeer);
     }
   }
 
@@ -202,7 +202,7 @@ public final class Directory {
     for (int i = 0; i < count; i++) {
       Peer peer = Peer.pass(ctx, archive, at(linked, i));
       peerByLink.put(peer.link.id, peer);
-      passOpinions(archive, peer);
+      passPeerStates(archive, peer);
     }
     List<LinkId> named =
         archive.list(LinkId.class, peers.values().stream().map(p -> p.link.id).toList());
@@ -211,14 +211,14 @@ public final class Directory {
     }
   }
 
-  private void passOpinions(Archive archive, Peer peer) {
-    List<Opinion> known = List.copyOf(peer.opinions());
+  private void passPeerStates(Archive archive, Peer peer) {
+    List<PeerState> known = List.copyOf(peer.peerStates());
     int count = archive.small(known.size());
     for (int i = 0; i < count; i++) {
       long id = archive.number(at(known, i).map(o -> o.primary().id).orElse(0L));
-      Opinion opinion = at(known, i).orElseGet(() -> new Opinion(requirePrimary(id), peer));
-      opinion.pass(archive);
-      peer.add(opinion);
+      PeerState peerState = at(known, i).orElseGet(() -> new PeerState(requirePrimary(id), peer));
+      peerState.pass(archive);
+      peer.add(peerState);
     }
   }
 
@@ -235,9 +235,9 @@ public final class Directory {
     return peerBehind(link).orElseThrow();
   }
 
-  private static List<Opinion> opinionsOf(Peer peer) {
-    List<Opinion> all = new ArrayList<>();
-    peer.opinions().forEach(all::add);
+  private static List<PeerState> statesOf(Peer peer) {
+    List<PeerState> all = new ArrayList<>();
+    peer.peerStates().forEach(all::add);
     return all;
   }
 }

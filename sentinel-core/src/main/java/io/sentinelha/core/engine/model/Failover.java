@@ -10,8 +10,8 @@ import java.util.Optional;
  * transitions to its legal successors, which {@link WatchedPrimary#advance} applies.
  *
  * <pre>
- * Idle → Electing → Selecting → Ordering → AwaitingPromotion → Reconfiguring → Idle
- *            └───────────┴──────────┴──────────────┴─ abort ──────────────────→ Idle
+ * Idle → Electing → Selecting → SendingPromotion → AwaitingPromotion → Reconfiguring → Idle
+ *            └───────────┴──────────────┴──────────────────┴─ abort ──────────────────→ Idle
  * </pre>
  *
  * <p>A confirmed promotion cannot be aborted. A newer configuration or a reset interrupts any
@@ -30,7 +30,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
   long since();
 
   /** Present if this is a switchover. */
-  Optional<SwitchoverOrder> switchover();
+  Optional<SwitchoverRequest> switchover();
 
   /**
    * What all stages of one failover share.
@@ -38,14 +38,14 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
    * @param epoch also the version of the configuration that the failover will produce
    * @param forced the failover was requested, so the master need not be down
    */
-  record Attempt(Epoch epoch, boolean forced, Optional<SwitchoverOrder> switchover) {}
+  record Attempt(Epoch epoch, boolean forced, Optional<SwitchoverRequest> switchover) {}
 
   /**
    * No failover is in progress.
    *
    * @param switchover one that was interrupted, until its failure has been reported
    */
-  record Idle(Optional<SwitchoverOrder> switchover) implements Failover {
+  record Idle(Optional<SwitchoverRequest> switchover) implements Failover {
     @Override
     public String wireName() {
       return "none";
@@ -78,14 +78,14 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     @Override
-    default Optional<SwitchoverOrder> switchover() {
+    default Optional<SwitchoverRequest> switchover() {
       return attempt().switchover();
     }
   }
 
   /** A stage before the promotion is confirmed. */
   sealed interface Abortable extends Active
-      permits Electing, Selecting, Ordering, AwaitingPromotion {
+      permits Electing, Selecting, SendingPromotion, AwaitingPromotion {
     default Transition<Idle> abort() {
       return new Transition<>(this, IDLE);
     }
@@ -135,13 +135,13 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
       return "select_slave";
     }
 
-    public Transition<Ordering> toOrdering(DataNode chosen, long now) {
-      return new Transition<>(this, new Ordering(attempt, now, chosen));
+    public Transition<SendingPromotion> toSendingPromotion(DataNode chosen, long now) {
+      return new Transition<>(this, new SendingPromotion(attempt, now, chosen));
     }
   }
 
   /** A replica is chosen; the promotion command waits for a connection to it. */
-  record Ordering(Attempt attempt, long since, DataNode chosen) implements Abortable {
+  record SendingPromotion(Attempt attempt, long since, DataNode chosen) implements Abortable {
     @Override
     public String wireName() {
       return "send_slaveof_noone";
@@ -195,7 +195,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     /** The client that requested the switchover has its reply. */
     public Transition<Reconfiguring> withSwitchoverAnswered() {
       Attempt answered =
-          new Attempt(epoch(), forced(), switchover().map(SwitchoverOrder::answered));
+          new Attempt(epoch(), forced(), switchover().map(SwitchoverRequest::answered));
       return new Transition<>(
           this, new Reconfiguring(answered, since, promoted, moved, formerDemoted));
     }

@@ -11,8 +11,8 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import java.util.Map;
 import java.util.Optional;
@@ -101,22 +101,22 @@ public final class Link {
       long helloMillis) {}
 
   /** Opens what is closed and closes what is stuck. */
-  public void maintain(Context ctx, Target target, Agenda agenda) {
+  public void maintain(Context ctx, Target target, NextDeadline deadline) {
     if (!target.address.isReachable()) {
       return;
     }
-    closeIfStuck(ctx, target, agenda);
-    closeIfLockedOut(ctx, agenda);
-    open(ctx, command, target, agenda);
+    closeIfStuck(ctx, target, deadline);
+    closeIfLockedOut(ctx, deadline);
+    open(ctx, command, target, deadline);
     pubsub.ifPresent(
         channel -> {
           long silence = HELLOS_MISSED * target.helloMillis;
-          if (channel.isStale(ctx.now, minimumAge(ctx), silence, agenda)) {
+          if (channel.isStale(ctx.now, minimumAge(ctx), silence, deadline)) {
             close(ctx, channel);
           }
           // Whoever takes none takes no other.
           if (command.isOpen()) {
-            open(ctx, channel, target, agenda);
+            open(ctx, channel, target, deadline);
           }
         });
   }
@@ -126,8 +126,8 @@ public final class Link {
     channel.closed(ctx.now);
   }
 
-  private void open(Context ctx, Channel channel, Target target, Agenda agenda) {
-    if (!channel.wantsOpening(ctx.now, agenda)) {
+  private void open(Context ctx, Channel channel, Target target, NextDeadline deadline) {
+    if (!channel.wantsOpening(ctx.now, deadline)) {
       return;
     }
     if (channel == command && channel.attempt() == 0) {
@@ -155,28 +155,28 @@ public final class Link {
    * A connection that has existed for a while, whose ping is unanswered for half the time that
    * makes a node down, may itself be what is broken.
    */
-  private void closeIfStuck(Context ctx, Target target, Agenda agenda) {
+  private void closeIfStuck(Context ctx, Target target, NextDeadline deadline) {
     if (!command.isOpen() || unansweredSince == Times.NEVER) {
       return;
     }
     long half = target.downAfterMillis / 2;
-    long lag = ctx.hearing.lag(ctx.now);
+    long lag = ctx.loopLag.lag(ctx.now);
     boolean stuck =
-        agenda.due(ctx.now, command.openedAt() + minimumAge(ctx))
-            && agenda.due(ctx.now, unansweredSince + half + lag)
-            && agenda.due(ctx.now, lastReply + half + lag);
+        deadline.due(ctx.now, command.openedAt() + minimumAge(ctx))
+            && deadline.due(ctx.now, unansweredSince + half + lag)
+            && deadline.due(ctx.now, lastReply + half + lag);
     if (stuck && renewAt == Times.NEVER) {
-      renewAt = ctx.storm.nextRenewal(ctx.now);
+      renewAt = ctx.throttle.nextRenewal(ctx.now);
     }
-    if (stuck && agenda.due(ctx.now, renewAt)) {
+    if (stuck && deadline.due(ctx.now, renewAt)) {
       close(ctx, command);
       lostAt = ctx.now;
     }
   }
 
-  private void closeIfLockedOut(Context ctx, Agenda agenda) {
+  private void closeIfLockedOut(Context ctx, NextDeadline deadline) {
     boolean lockedOut = command.isOpen() && lockedOutOn == command.attempt();
-    if (lockedOut && agenda.due(ctx.now, command.openedAt() + LOGIN_RETRY_MILLIS)) {
+    if (lockedOut && deadline.due(ctx.now, command.openedAt() + LOGIN_RETRY_MILLIS)) {
       close(ctx, command);
       pubsub.ifPresent(channel -> close(ctx, channel)); // Nothing is heard there either.
     }
@@ -277,18 +277,18 @@ public final class Link {
   }
 
   /** Pings when it is time to, whether the last ping was answered or not. */
-  public void ping(Context ctx, long period, int references, Agenda agenda) {
+  public void ping(Context ctx, long period, int references, NextDeadline deadline) {
     if (!canSend(references)) {
       return;
     }
     if (lastPingSent == Times.NEVER
-        || agenda.due(ctx.now, Pace.nextPing(ctx, lastPingSent, period))) {
+        || deadline.due(ctx.now, Pace.nextPing(ctx, lastPingSent, period))) {
       lastPingSent = ctx.now;
       if (unansweredSince == Times.NEVER) {
         unansweredSince = ctx.now;
       }
       send(ctx, new Request.Ping(), Map.of());
-      agenda.at(Pace.nextPing(ctx, ctx.now, period));
+      deadline.at(Pace.nextPing(ctx, ctx.now, period));
     }
   }
 

@@ -79,6 +79,6 @@ public final class Pace {
     if (refusedDownAfterMillis > 0) {
       period = Math.min(period, refusedDownAfterMillis / 5);
     }
-    return ctx.storm.stretch(Math.max(MIN_RECONNECT_MILLIS, period));
+    return ctx.throttle.stretch(Math.max(MIN_RECONNECT_MILLIS, period));
   }
 }

@@ -6,9 +6,9 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Timers.Sleeper;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.context.Times;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -17,9 +17,9 @@ import java.util.Optional;
 
 /**
  * Another supervisor. One link serves all primaries that both watch; what the peer says about each
- * of them is kept in {@link Opinion}s.
+ * of them is kept in {@link PeerState}s.
  */
-public final class Peer extends Sleeper {
+public final class Peer extends Schedulable {
 
   public final String runId;
   public final Endpoint address;
@@ -39,7 +39,7 @@ public final class Peer extends Sleeper {
   private long kindAskedAt = Times.NEVER;
 
   /** The primaries that this peer is known to watch, by engine id, with its opinion of each. */
-  private final Map<Long, Opinion> opinions = new LinkedHashMap<>();
+  private final Map<Long, PeerState> peerStates = new LinkedHashMap<>();
 
   Peer(Context ctx, String runId, Endpoint address) {
     this(ctx, runId, address, ctx.newLink());
@@ -69,49 +69,49 @@ public final class Peer extends Sleeper {
     return peer;
   }
 
-  void add(Opinion opinion) {
-    opinions.put(opinion.primary().id, opinion);
+  void add(PeerState peerState) {
+    peerStates.put(peerState.primary().id, peerState);
   }
 
-  void remove(Opinion opinion) {
-    opinions.remove(opinion.primary().id);
+  void remove(PeerState peerState) {
+    peerStates.remove(peerState.primary().id);
   }
 
   boolean isKnownToNobody() {
-    return opinions.isEmpty();
+    return peerStates.isEmpty();
   }
 
   /** How many primaries share the link. */
   public int references() {
-    return opinions.size();
+    return peerStates.size();
   }
 
-  public Optional<Opinion> opinionOf(long primaryId) {
-    return Optional.ofNullable(opinions.get(primaryId));
+  public Optional<PeerState> stateOf(long primaryId) {
+    return Optional.ofNullable(peerStates.get(primaryId));
   }
 
-  public Collection<Opinion> opinions() {
-    return opinions.values();
+  public Collection<PeerState> peerStates() {
+    return peerStates.values();
   }
 
   public void connectionRenewed() {
     kindAsked = false;
-    opinions.values().forEach(Opinion::connectionRenewed);
+    peerStates.values().forEach(PeerState::connectionRenewed);
   }
 
   /** For how long it may be silent: as long as the least patient of the primaries allows. */
   public long downAfterMillis() {
     long downAfter = Long.MAX_VALUE;
-    for (Opinion opinion : opinions.values()) {
-      downAfter = Math.min(downAfter, opinion.primary().settings.downAfterMillis());
+    for (PeerState peerState : peerStates.values()) {
+      downAfter = Math.min(downAfter, peerState.primary().settings.downAfterMillis());
     }
     return downAfter;
   }
 
   /** Asks of which kind it is; one of ours is asked again whether it can vote. */
-  public void askKind(Agenda agenda) {
+  public void askKind(NextDeadline deadline) {
     long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
-    boolean mayHaveNews = isOurKind && agenda.due(ctx.now, kindAskedAt + infoPeriod);
+    boolean mayHaveNews = isOurKind && deadline.due(ctx.now, kindAskedAt + infoPeriod);
     if ((!kindAsked || mayHaveNews) && link.canSend(references())) {
       kindAsked = true;
       kindAskedAt = ctx.now;

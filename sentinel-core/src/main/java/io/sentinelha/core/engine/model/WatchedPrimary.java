@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Timers.Sleeper;
+import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * peers, votes, and this supervisor's own failover of it. Holds the facts; the rules are in the
  * classes that act on it.
  */
-public final class WatchedPrimary extends Sleeper {
+public final class WatchedPrimary extends Schedulable {
 
   private static final long NODES_PER_MILLISECOND = 50;
 
@@ -55,17 +55,17 @@ public final class WatchedPrimary extends Sleeper {
   private final Nodes registry;
   private DataNode node;
   private final Map<Endpoint, DataNode> replicas = new LinkedHashMap<>();
-  private final Map<String, Opinion> opinions = new LinkedHashMap<>();
+  private final Map<String, PeerState> peerStates = new LinkedHashMap<>();
   private Failover failover = Failover.IDLE;
 
-  private Handover handover = Handover.NONE;
+  private WriteDrain drain = WriteDrain.NONE;
   private Optional<SwitchoverVote> standby = Optional.empty();
 
   /** The last order of an operator about failovers that begin by themselves. */
   public FailoverPause pause = FailoverPause.NONE;
 
   /** An operator who waits to hear how far that order has come. */
-  public Optional<PauseOrder> pauseOrder = Optional.empty();
+  public Optional<PauseRequest> pauseRequest = Optional.empty();
 
   /** When the last failover ended, or was heard of. */
   public long movedAt = Times.NEVER;
@@ -140,14 +140,14 @@ public final class WatchedPrimary extends Sleeper {
     guardUnsatisfied = archive.flag(guardUnsatisfied);
     durable = archive.optional(DurableState.Primary.class, durable);
     observer.pass(archive);
-    Handover planned = archive.value(Handover.class, handover);
-    handover = planned instanceof Handover.None ? Handover.NONE : planned;
+    WriteDrain planned = archive.value(WriteDrain.class, drain);
+    drain = planned instanceof WriteDrain.None ? WriteDrain.NONE : planned;
     quietUntil = archive.number(quietUntil);
     lookedAt = archive.number(lookedAt);
     conductor = archive.optional(String.class, conductor);
 
     pause = archive.value(FailoverPause.class, pause);
-    pauseOrder = archive.optional(PauseOrder.class, pauseOrder);
+    pauseRequest = archive.optional(PauseRequest.class, pauseRequest);
     movedAt = archive.number(movedAt);
     isHeldBack = archive.flag(isHeldBack);
     standby = archive.optional(SwitchoverVote.class, standby);
@@ -166,13 +166,13 @@ public final class WatchedPrimary extends Sleeper {
   }
 
   /** Opinions are archived with the peers that have them; here only their order. */
-  void passOpinions(Archive archive, Function<LinkId, Peer> peers) {
+  void passPeerStates(Archive archive, Function<LinkId, Peer> peers) {
     List<LinkId> order =
-        archive.list(LinkId.class, opinions.values().stream().map(o -> o.peer.link.id).toList());
+        archive.list(LinkId.class, peerStates.values().stream().map(o -> o.peer.link.id).toList());
     if (archive.isLoading()) {
       for (LinkId link : order) {
         Peer peer = peers.apply(link);
-        opinions.put(peer.runId, peer.opinionOf(id).orElseThrow());
+        peerStates.put(peer.runId, peer.stateOf(id).orElseThrow());
       }
     }
   }
@@ -204,12 +204,12 @@ public final class WatchedPrimary extends Sleeper {
     return all;
   }
 
-  public Collection<Opinion> opinions() {
-    return opinions.values();
+  public Collection<PeerState> peerStates() {
+    return peerStates.values();
   }
 
-  public Optional<Opinion> opinion(String runId) {
-    return Optional.ofNullable(opinions.get(runId));
+  public Optional<PeerState> peerState(String runId) {
+    return Optional.ofNullable(peerStates.get(runId));
   }
 
   public Failover failover() {
@@ -220,8 +220,8 @@ public final class WatchedPrimary extends Sleeper {
     return failover instanceof Failover.Idle;
   }
 
-  public Handover handover() {
-    return handover;
+  public WriteDrain drain() {
+    return drain;
   }
 
   /** This supervisor's vote for a peer's switchover, until the outcome is known. */
@@ -287,7 +287,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Everybody who may vote, the dead included. */
   public int voters() {
-    return ctx.electorate.map(Electorate::size).orElse(opinions.size() + 1);
+    return ctx.electorate.map(Electorate::size).orElse(peerStates.size() + 1);
   }
 
   // Changes.
@@ -300,7 +300,7 @@ public final class WatchedPrimary extends Sleeper {
   }
 
   /** Aborts the failover; returns the switchover, if it was one, for the caller to report. */
-  public Optional<SwitchoverOrder> abortFailover() {
+  public Optional<SwitchoverRequest> abortFailover() {
     if (!(failover instanceof Failover.Abortable stage)) {
       throw new AssertionError("cannot abort " + failover);
     }
@@ -310,15 +310,16 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Begins to pause the master's writes; {@code requestId} is 0 if no client waits for that. */
   public void beginDrain(long requestId) {
-    advanceDrain(new Transition<>(Handover.NONE, new Handover.Pausing(node, requestId, ctx.now)));
+    advanceDrain(
+        new Transition<>(WriteDrain.NONE, new WriteDrain.Pausing(node, requestId, ctx.now)));
   }
 
-  public void advanceDrain(Transition<? extends Handover> transition) {
-    handover = transition.applyTo(handover);
+  public void advanceDrain(Transition<? extends WriteDrain> transition) {
+    drain = transition.applyTo(drain);
   }
 
   public void endDrain() {
-    handover = Handover.NONE;
+    drain = WriteDrain.NONE;
   }
 
   public void beginStandby(String leader, Epoch epoch) {
@@ -391,7 +392,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Of two addresses of one process, the one stays that is the primary's or that it lists. */
   public void forgetAliasOf(DataNode reporting) {
-    if (activeFailover().isPresent() || handover != Handover.NONE) {
+    if (activeFailover().isPresent() || drain != WriteDrain.NONE) {
       return;
     }
     for (DataNode other : nodes()) {
@@ -412,15 +413,15 @@ public final class WatchedPrimary extends Sleeper {
     changed();
   }
 
-  void addOpinion(Opinion opinion) {
-    opinions.put(opinion.peer.runId, opinion);
-    opinion.peer.add(opinion);
+  void addPeerState(PeerState peerState) {
+    peerStates.put(peerState.peer.runId, peerState);
+    peerState.peer.add(peerState);
     changed();
   }
 
-  void removeOpinion(Opinion opinion) {
-    opinions.remove(opinion.peer.runId);
-    opinion.peer.remove(opinion);
+  void removePeerState(PeerState peerState) {
+    peerStates.remove(peerState.peer.runId);
+    peerState.peer.remove(peerState);
     touchDurable();
   }
 
@@ -486,7 +487,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */
   public boolean isAbandoned() {
-    return conductor.flatMap(this::opinion).map(Opinion::isDown).orElse(false);
+    return conductor.flatMap(this::peerState).map(PeerState::isDown).orElse(false);
   }
 
   /** The primary stays where it is, by a newer configuration than that of the own failover. */
@@ -507,7 +508,7 @@ public final class WatchedPrimary extends Sleeper {
 
   private void forgetJudgements() {
     nodes().forEach(DataNode::clearTasks);
-    opinions.values().forEach(Opinion::primaryMoved);
+    peerStates.values().forEach(PeerState::primaryMoved);
     failover = new Failover.Idle(failover.switchover());
     objectivelyDownSince = Times.NEVER;
     guardUnsatisfied = false;
@@ -517,7 +518,7 @@ public final class WatchedPrimary extends Sleeper {
   /** Every data node and every peer hears of the present configuration at once. */
   public void wantHello() {
     nodes().forEach(n -> n.hello.want());
-    opinions.values().forEach(o -> o.hello.want());
+    peerStates.values().forEach(o -> o.hello.want());
   }
 
   /** Everything that must survive a crash. */
@@ -536,7 +537,7 @@ public final class WatchedPrimary extends Sleeper {
       others.add(replica.address.equals(address) ? node.address : replica.address);
     }
     List<DurableState.Peer> peers =
-        opinions.values().stream()
+        peerStates.values().stream()
             .map(o -> new DurableState.Peer(o.peer.runId, o.peer.address))
             .toList();
     return new DurableState.Primary(
@@ -561,7 +562,7 @@ public final class WatchedPrimary extends Sleeper {
 
   /** How long an event may wait until it is looked at. */
   public long restMillis() {
-    return (replicas.size() + opinions.size()) / NODES_PER_MILLISECOND;
+    return (replicas.size() + peerStates.size()) / NODES_PER_MILLISECOND;
   }
 
   /** Looks at everything at this moment, unless something makes it look earlier. */

@@ -5,15 +5,15 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.context.Hearing;
+import io.sentinelha.core.engine.context.EventLoopLag;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Link;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.DownCount;
 import java.util.Optional;
@@ -32,25 +32,26 @@ public final class DownDetection {
 
   private DownDetection() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     for (DataNode node : primary.nodes()) {
-      judge(ctx, primary, node, agenda);
+      judge(ctx, primary, node, deadline);
     }
-    for (Opinion opinion : primary.opinions()) {
-      judge(ctx, primary, opinion, agenda);
+    for (PeerState peerState : primary.peerStates()) {
+      judge(ctx, primary, peerState, deadline);
     }
-    count(ctx, primary, agenda);
+    count(ctx, primary, deadline);
   }
 
-  private static void judge(Context ctx, WatchedPrimary primary, DataNode node, Agenda agenda) {
-    Optional<Cause> cause = whyDown(ctx, primary, node, agenda);
+  private static void judge(
+      Context ctx, WatchedPrimary primary, DataNode node, NextDeadline deadline) {
+    Optional<Cause> cause = whyDown(ctx, primary, node, deadline);
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
       ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
       if (node == primary.node()) {
         cause.ifPresent(primary.observer::down);
-        ctx.storm.oneMore();
+        ctx.throttle.oneMore();
         onPrimaryDown(ctx, primary);
       }
     } else if (!down && node.isDown()) {
@@ -68,17 +69,17 @@ public final class DownDetection {
    * Hundreds report to candidates only: they would keep everybody from agreeing.
    */
   private static void onPrimaryDown(Context ctx, WatchedPrimary primary) {
-    primary.opinions().forEach(Opinion::wantAsk);
+    primary.peerStates().forEach(PeerState::wantAsk);
     if (primary.replicas().size() <= MOST_ASKED_EARLY) {
       primary.replicas().forEach(DataNode::wantInfo);
     }
   }
 
   private static Optional<Cause> whyDown(
-      Context ctx, WatchedPrimary primary, DataNode node, Agenda agenda) {
+      Context ctx, WatchedPrimary primary, DataNode node, NextDeadline deadline) {
     PrimarySettings settings = primary.settings;
     long downAfter = settings.downAfterMillis();
-    if (isSilent(ctx, node.link, downAfter, node.isDown(), agenda)) {
+    if (isSilent(ctx, node.link, downAfter, node.isDown(), deadline)) {
       return Optional.of(Cause.SILENCE);
     }
     if (node != primary.node()) {
@@ -89,13 +90,13 @@ public final class DownDetection {
     }
     boolean isReplaced = // It was told to follow, and does.
         primary.failover() instanceof Failover.Reconfiguring;
-    if (!isReplaced && actsAsReplica(ctx, node, downAfter, agenda)) {
+    if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
-    if (cameBackEmpty(primary) || node.comeback.lost(primary).isPresent()) {
+    if (cameBackEmpty(primary) || node.restartTracker.lost(primary).isPresent()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
     }
-    return restartTakesTooLong(ctx, node, settings, agenda)
+    return restartTakesTooLong(ctx, node, settings, deadline)
         ? Optional.of(Cause.RESTART_TOO_LONG)
         : Optional.empty();
   }
@@ -105,16 +106,16 @@ public final class DownDetection {
    * silent stays so until it is heard, however busy this supervisor is then.
    */
   private static boolean isSilent(
-      Context ctx, Link link, long downAfter, boolean wasDown, Agenda agenda) {
+      Context ctx, Link link, long downAfter, boolean wasDown, NextDeadline deadline) {
     if (!link.isSilent()) {
       return false;
     }
-    long lag = wasDown ? 0 : ctx.hearing.lag(ctx.now);
+    long lag = wasDown ? 0 : ctx.loopLag.lag(ctx.now);
     if (link.silence(ctx.now - lag) > downAfter) {
       return true;
     }
     long due = ctx.now - link.silence(ctx.now) + downAfter + 1;
-    agenda.at(lag > 0 ? Math.max(due, ctx.now + Hearing.REPORT_MILLIS) : due);
+    deadline.at(lag > 0 ? Math.max(due, ctx.now + EventLoopLag.REPORT_MILLIS) : due);
     return false;
   }
 
@@ -128,7 +129,8 @@ public final class DownDetection {
    * is believed soon, since nobody can write meanwhile. Another may be one that its own
    * configuration names wrongly, and is given the time to hear of a newer one.
    */
-  private static boolean actsAsReplica(Context ctx, DataNode node, long downAfter, Agenda agenda) {
+  private static boolean actsAsReplica(
+      Context ctx, DataNode node, long downAfter, NextDeadline deadline) {
     if (node.role().reported() != Role.REPLICA) {
       return false;
     }
@@ -137,7 +139,7 @@ public final class DownDetection {
         node.role().hasLed()
             ? ROLE_CONFIRMED_MILLIS
             : downAfter + INFOS_AS_REPLICA * infoPeriod + 1;
-    return agenda.due(ctx.now, node.role().since() + wait)
+    return deadline.due(ctx.now, node.role().since() + wait)
         && node.info().receivedAt() > node.role().since();
   }
 
@@ -176,27 +178,29 @@ public final class DownDetection {
   }
 
   private static boolean restartTakesTooLong(
-      Context ctx, DataNode node, PrimarySettings settings, Agenda agenda) {
+      Context ctx, DataNode node, PrimarySettings settings, NextDeadline deadline) {
     return settings.rebootDownAfterMillis() > 0
         && node.health().restartedAt() != Times.NEVER
-        && agenda.due(ctx.now, node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
+        && deadline.due(
+            ctx.now, node.health().restartedAt() + settings.rebootDownAfterMillis() + 1);
   }
 
-  private static void judge(Context ctx, WatchedPrimary primary, Opinion opinion, Agenda agenda) {
+  private static void judge(
+      Context ctx, WatchedPrimary primary, PeerState peerState, NextDeadline deadline) {
     long downAfter = primary.settings.downAfterMillis();
-    boolean down = isSilent(ctx, opinion.peer.link, downAfter, opinion.isDown(), agenda);
-    if (down != opinion.isDown()) {
-      opinion.downSince = down ? ctx.now : Times.NEVER;
+    boolean down = isSilent(ctx, peerState.peer.link, downAfter, peerState.isDown(), deadline);
+    if (down != peerState.isDown()) {
+      peerState.downSince = down ? ctx.now : Times.NEVER;
       String event = down ? "+sdown" : "-sdown";
-      ctx.announce(Notices.peer(Level.WARNING, event, primary, opinion.peer));
+      ctx.announce(Notices.peer(Level.WARNING, event, primary, peerState.peer));
     }
   }
 
-  private static void count(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  private static void count(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     long valid = WORD_VALID_PERIODS * ctx.tuning.of(Period.ASK_PERIOD);
     int agreeing = 0;
-    for (Opinion opinion : primary.opinions()) {
-      if (opinion.saysDown(ctx.now, valid, agenda) && ctx.isVoter(opinion.peer.runId)) {
+    for (PeerState peerState : primary.peerStates()) {
+      if (peerState.saysDown(ctx.now, valid, deadline) && ctx.isVoter(peerState.peer.runId)) {
         agreeing++;
       }
     }

@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Notices;
@@ -21,7 +21,7 @@ public final class GuardKeeper {
 
   private GuardKeeper() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     DataNode node = primary.node();
     boolean applies =
         primary.settings.enforcedGuard().isOn()
@@ -31,7 +31,7 @@ public final class GuardKeeper {
       return;
     }
     if (node.guardPoll().readAt() == Times.NEVER
-        || agenda.due(ctx.now, node.guardPoll().readAt() + PERIOD_MILLIS)) {
+        || deadline.due(ctx.now, node.guardPoll().readAt() + PERIOD_MILLIS)) {
       node.guardRequested(ctx.now);
       node.link.send(ctx, new Request.ReadGuard(), primary.settings.renamedCommands());
     }

@@ -14,7 +14,7 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import java.util.Map;
@@ -70,7 +70,7 @@ public final class Reports {
     ctx.announce(Notices.node(Level.NOTICE, "+reboot", primary, node));
     node.restartedAt(primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER);
     if (node == primary.node()) {
-      node.comeback.begin(node, info);
+      node.restartTracker.begin(node, info);
       // The replicas know whether it has come back with all its data.
       primary.replicas().forEach(DataNode::wantInfo);
     } else {
@@ -135,7 +135,7 @@ public final class Reports {
 
   private static void act(Context ctx, WatchedPrimary primary, DataNode node) {
     if (node == primary.node()) {
-      Fence.lower(ctx, primary, node);
+      StaleMasterPause.lower(ctx, primary, node);
       return;
     }
     if (node.role().reported() == Role.PRIMARY) {
@@ -145,12 +145,12 @@ public final class Reports {
         }
       } else if (primary.nodes().stream().noneMatch(node::isAliasOf)
           && !primary.hasLostToAnother(node)) {
-        Fence.raise(ctx, primary, node);
+        StaleMasterPause.raise(ctx, primary, node);
         demote(ctx, primary, node);
       }
       return;
     }
-    Fence.lower(ctx, primary, node);
+    StaleMasterPause.lower(ctx, primary, node);
     if (primary.failover() instanceof Reconfiguring r) {
       Repointing.replicaReported(ctx, primary, r, node);
     } else {
@@ -174,7 +174,7 @@ public final class Reports {
             && isMyTurn(ctx, primary, node);
     if (mayMend && node.link.canSend(1)) {
       Repointing.point(ctx, primary, node, primary.node().address);
-      node.mending.told(ctx.now);
+      node.roleRetry.told(ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+convert-to-slave", primary, node));
     }
   }
@@ -187,9 +187,9 @@ public final class Reports {
   private static boolean cameBackOutdated(WatchedPrimary primary, DataNode node) {
     int confirming = 1;
     long since = node.role().since() + PROMOTION_WOULD_BE_KNOWN_MILLIS;
-    for (Opinion opinion : primary.opinions()) {
-      boolean fresh = opinion.heardAt != Times.NEVER && opinion.heardAt > since;
-      if (fresh && opinion.configEpoch.equals(primary.configEpoch)) {
+    for (PeerState peerState : primary.peerStates()) {
+      boolean fresh = peerState.heardAt != Times.NEVER && peerState.heardAt > since;
+      if (fresh && peerState.configEpoch.equals(primary.configEpoch)) {
         confirming++;
       }
     }
@@ -205,7 +205,7 @@ public final class Reports {
   private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
     Optional<Endpoint> wanted = Optional.of(primary.node().address);
     if (node.info().follows().isEmpty() || node.info().follows().equals(wanted)) {
-      node.mending.over();
+      node.roleRetry.over();
       return;
     }
     long usualWait = primary.settings.failoverTimeoutMillis();
@@ -215,7 +215,7 @@ public final class Reports {
     boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
     if (isOld && mayMend(ctx, primary, node) && !primary.hasLostToAnother(node)) {
       Repointing.point(ctx, primary, node, primary.node().address);
-      node.mending.told(ctx.now);
+      node.roleRetry.told(ctx.now);
       ctx.announce(Notices.node(Level.NOTICE, "+fix-slave-config", primary, node));
     }
   }
@@ -234,12 +234,12 @@ public final class Reports {
    */
   private static boolean isMyTurn(Context ctx, WatchedPrimary primary, DataNode node) {
     long before =
-        primary.opinions().stream()
+        primary.peerStates().stream()
             .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
             .count();
-    long needed = node.mending.neededSince(ctx.now);
+    long needed = node.roleRetry.neededSince(ctx.now);
     long from = Math.max(needed, node.info().lastLoadingAt()) + before * TURN_MILLIS;
-    return !node.info().isLoading() && ctx.now >= from && node.mending.isDue(ctx.now);
+    return !node.info().isLoading() && ctx.now >= from && node.roleRetry.isDue(ctx.now);
   }
 
   /**

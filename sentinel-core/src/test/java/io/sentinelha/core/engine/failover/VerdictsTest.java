@@ -10,11 +10,11 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.account.Chronicle;
+import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
 import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.machine.Subject;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
@@ -44,7 +44,7 @@ final class VerdictsTest {
 
   private WatchedPrimary primary() {
     ctx.now = NOW;
-    Directory directory = new Directory(ctx, Chronicle::new);
+    Directory directory = new Directory(ctx, FailoverRecorder::new);
     return directory.add(Subject.state(1_000).primaries().get(0));
   }
 
@@ -122,8 +122,8 @@ final class VerdictsTest {
   }
 
   private List<Verdict> verdicts() {
-    Circumstances circumstances =
-        new Circumstances(
+    SelectionContext selection =
+        new SelectionContext(
             NOW,
             true,
             2_000,
@@ -136,7 +136,7 @@ final class VerdictsTest {
             Long.MAX_VALUE,
             Set.of(),
             offsetFirst);
-    return ReplicaSelection.choose(replicas, circumstances).verdicts();
+    return ReplicaSelection.choose(replicas, selection).verdicts();
   }
 
   private String reason(Consumer<Replica> change) {

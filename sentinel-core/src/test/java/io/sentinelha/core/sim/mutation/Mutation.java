@@ -214,8 +214,8 @@ record Mutation(
               "dead voters ignored",
               "the majority is of all supervisors, the dead included",
               "model.WatchedPrimary",
-              "return ctx.electorate.map(Electorate::size).orElse(opinions.size() + 1);",
-              "return 1 + (int) opinions.values().stream().filter(o -> !o.isDown()).count();"),
+              "return ctx.electorate.map(Electorate::size).orElse(peerStates.size() + 1);",
+              "return 1 + (int) peerStates.values().stream().filter(o -> !o.isDown()).count();"),
           engine(
               "epoch forgotten at a restart",
               "the current epoch never falls",
@@ -231,13 +231,13 @@ record Mutation(
           engine(
               "equal configuration epoch switches",
               "only a newer configuration is followed",
-              "watch.Gossip",
+              "watch.HelloHandler",
               "if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {",
               "if (!primary.configEpoch.isAfter(config) && hello.primary().isReachable()) {"),
           engine(
               "any configuration switches",
               "only a newer configuration is followed",
-              "watch.Gossip",
+              "watch.HelloHandler",
               "if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {",
               "if (hello.primary().isReachable()) {"),
           engine(
@@ -250,8 +250,8 @@ record Mutation(
               "promotion not confirmed",
               "a promotion is announced when it has happened",
               "failover.Promotion",
-              "primary.advance(ordering.toAwaitingPromotion(ctx.now));",
-              "primary.advance(ordering.toAwaitingPromotion(ctx.now));"
+              "primary.advance(sending.toAwaitingPromotion(ctx.now));",
+              "primary.advance(sending.toAwaitingPromotion(ctx.now));"
                   + " confirmed(ctx, primary, (AwaitingPromotion) primary.failover());"),
           engine(
               "clients told before it is saved",

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Archive;
  * answers wait in its own queues while their senders seem silent; whoever counts silence leaves
  * that time out.
  */
-public final class Hearing {
+public final class EventLoopLag {
 
   /** So often it is reported how far everything has been heard. */
   public static final long REPORT_MILLIS = 100;

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.context.Times;
  * How often a node is told the same thing again. Each order cuts off the node's clients and makes
  * it save its configuration, so one that has no effect is repeated more and more rarely.
  */
-public final class Insistence {
+public final class RetryBackoff {
 
   private static final long FIRST_PAUSE_MILLIS = 2_000;
   private static final long LONGEST_PAUSE_MILLIS = 60_000;

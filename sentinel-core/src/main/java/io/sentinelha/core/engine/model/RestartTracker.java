@@ -12,7 +12,7 @@ import java.util.Optional;
  * with less. Its replicas keep the rest only until they have copied the primary again, which
  * redis-server does within a second or some.
  */
-public final class Comeback {
+public final class RestartTracker {
 
   /** Fewer keys than one in so many are no data that were read from disk. */
   private static final long LEAST_SHARE = 2;

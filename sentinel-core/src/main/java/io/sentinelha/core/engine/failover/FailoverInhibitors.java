@@ -2,8 +2,8 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -13,9 +13,9 @@ import java.util.Optional;
  * The one rule that says whether a failover may begin without an order. It holds for the own
  * candidacy and for votes, and is shown wherever somebody asks what would happen.
  */
-public final class Restraints {
+public final class FailoverInhibitors {
 
-  private Restraints() {}
+  private FailoverInhibitors() {}
 
   /** What keeps failovers from beginning; empty most of the time. */
   public static Optional<Restraint> of(Context ctx, WatchedPrimary primary) {
@@ -34,10 +34,10 @@ public final class Restraints {
   }
 
   /** Whether a primary that is objectively down must wait; that is told once. */
-  static boolean holdBack(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  static boolean holdBack(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     Optional<Restraint> restraint = of(ctx, primary);
     if (restraint.isPresent()) {
-      agenda.at(restraint.get().until());
+      deadline.at(restraint.get().until());
       if (!primary.isHeldBack) {
         primary.isHeldBack = true;
         primary.observer.heldBack(restraint.get().reason());

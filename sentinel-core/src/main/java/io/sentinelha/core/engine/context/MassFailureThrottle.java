@@ -7,7 +7,7 @@ import java.util.function.IntSupplier;
  * How many primaries are down at once. What is repeated for each of them would leave no time for
  * the rest when there are hundreds, so it is repeated less often then.
  */
-public final class Storm {
+public final class MassFailureThrottle {
 
   private static final long COUNT_MILLIS = 100;
   private static final long MILLIS_FOR_EACH = 5;

@@ -9,7 +9,7 @@ import io.sentinelha.core.engine.machine.Subject;
 import org.junit.jupiter.api.Test;
 
 /** A supervisor that does not keep up doubts itself before it doubts others. */
-final class HearingTest {
+final class EventLoopLagTest {
 
   private final Subject subject = Subject.fresh();
   private final Effect.Open open =
@@ -20,7 +20,7 @@ final class HearingTest {
           .findFirst()
           .orElseThrow();
 
-  HearingTest() {
+  EventLoopLagTest() {
     subject.feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.9"));
     pong();
   }

@@ -4,7 +4,7 @@ package io.sentinelha.core.engine.context;
  * Collects, during one look at something, the moment at which it must be looked at again: the
  * earliest of those named. Whoever tests a condition that time alone can change names its moment.
  */
-public final class Agenda {
+public final class NextDeadline {
 
   private long next = Long.MAX_VALUE;
 

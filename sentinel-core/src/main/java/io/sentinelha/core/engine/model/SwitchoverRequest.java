@@ -12,9 +12,9 @@ import java.util.Optional;
  * @param until when writes must go on, be it on the old primary
  * @param millis how long each part may take that cannot be taken back
  */
-public record SwitchoverOrder(long requestId, Optional<Endpoint> to, long until, long millis) {
+public record SwitchoverRequest(long requestId, Optional<Endpoint> to, long until, long millis) {
 
-  public SwitchoverOrder answered() {
-    return new SwitchoverOrder(0, to, until, millis);
+  public SwitchoverRequest answered() {
+    return new SwitchoverRequest(0, to, until, millis);
   }
 }

@@ -2,14 +2,14 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 
 /** What one peer thinks of one primary, and what this supervisor thinks of the peer there. */
-public final class Opinion {
+public final class PeerState {
 
   private final WatchedPrimary primary;
   public final Peer peer;
@@ -42,16 +42,16 @@ public final class Opinion {
   public final HelloTurn hello = new HelloTurn();
   public final PauseTurn pause = new PauseTurn();
 
-  Opinion(WatchedPrimary primary, Peer peer) {
+  PeerState(WatchedPrimary primary, Peer peer) {
     this.primary = primary;
     this.peer = peer;
   }
 
   /** An opinion of somebody who becomes known now. */
-  static Opinion met(Context ctx, WatchedPrimary primary, Peer peer) {
-    Opinion opinion = new Opinion(primary, peer);
-    opinion.metAt = ctx.now;
-    return opinion;
+  static PeerState met(Context ctx, WatchedPrimary primary, Peer peer) {
+    PeerState peerState = new PeerState(primary, peer);
+    peerState.metAt = ctx.now;
+    return peerState;
   }
 
   public WatchedPrimary primary() {
@@ -74,7 +74,7 @@ public final class Opinion {
   }
 
   /** Whether the peer said lately that the primary is down. */
-  public boolean saysDown(long now, long validMillis, Agenda agenda) {
+  public boolean saysDown(long now, long validMillis, NextDeadline deadline) {
     if (!saysDown) {
       return false;
     }
@@ -82,7 +82,7 @@ public final class Opinion {
       saysDown = false;
       return false;
     }
-    agenda.at(saidAt + validMillis + 1);
+    deadline.at(saidAt + validMillis + 1);
     return true;
   }
 
@@ -134,13 +134,13 @@ public final class Opinion {
    * @param period time since the last question before a new one is put; a first request for a vote
    *     does not wait
    */
-  public void ask(Context ctx, long period, Request.IsDown question, Agenda agenda) {
+  public void ask(Context ctx, long period, Request.IsDown question, NextDeadline deadline) {
     if (askInFlight || !peer.link.canSend(peer.references())) {
       return; // Looked at again when the answer comes.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
     long next = askBy == Times.NEVER ? askedAt + period : Math.min(askBy, askedAt + period);
-    if (newCandidacy || askedAt == Times.NEVER || agenda.due(ctx.now, next)) {
+    if (newCandidacy || askedAt == Times.NEVER || deadline.due(ctx.now, next)) {
       askBy = Times.NEVER;
       askInFlight = true;
       askedAt = ctx.now;
@@ -149,7 +149,7 @@ public final class Opinion {
         primary.observer.voteAsked(peer, question.epoch());
       }
       peer.link.send(ctx, question, primary.settings.renamedCommands());
-      agenda.at(ctx.now + period);
+      deadline.at(ctx.now + period);
     }
   }
 

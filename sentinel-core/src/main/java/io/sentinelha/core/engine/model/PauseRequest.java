@@ -6,4 +6,4 @@ package io.sentinelha.core.engine.model;
  * @param version the durable version that contains it
  * @param answerBy when the answer is given, whoever has not been heard by then
  */
-public record PauseOrder(long requestId, long version, long answerBy) {}
+public record PauseRequest(long requestId, long version, long answerBy) {}

@@ -24,7 +24,7 @@ import java.util.OptionalLong;
  * It is a loss as soon as the replicas have taken the primary's data for their own; one that still
  * has more may yet be promoted.
  */
-final class Relapse {
+final class RestartDataLoss {
 
   /** By then replicas have found the primary again, if they can. */
   private static final long SETTLED_MILLIS = 5_000;
@@ -38,7 +38,7 @@ final class Relapse {
 
   private long since = Times.NEVER;
 
-  Relapse(Context ctx, WatchedPrimary primary, LossNews news) {
+  RestartDataLoss(Context ctx, WatchedPrimary primary, LossNews news) {
     this.ctx = ctx;
     this.primary = primary;
     this.aftermath = new Aftermath(ctx, news);

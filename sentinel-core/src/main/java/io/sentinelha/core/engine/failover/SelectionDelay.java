@@ -1,17 +1,17 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Circumstances;
+import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /** What a leader waits for before it chooses a replica, and for how long. */
-final class Patience {
+final class SelectionDelay {
 
   /** How long a report of each replica, newer than the election, is waited for. */
   private static final long FRESH_REPORT_MILLIS = 100;
@@ -27,23 +27,30 @@ final class Patience {
 
   private static final long PATIENCES_WITH_LOADING_REPLICAS = 10;
 
-  private Patience() {}
+  private SelectionDelay() {}
 
   /** Whether the replicas that are there will soon tell more. */
   static boolean isWorthwhile(
-      WatchedPrimary primary, Selecting selecting, Circumstances circumstances, Agenda agenda) {
-    long now = circumstances.now();
-    boolean mayWait = !agenda.due(now, selecting.since() + FRESH_REPORT_MILLIS);
-    if (mayWait && reportsAreMissing(primary, selecting.began(), circumstances)) {
+      WatchedPrimary primary,
+      Selecting selecting,
+      SelectionContext selection,
+      NextDeadline deadline) {
+    long now = selection.now();
+    boolean mayWait = !deadline.due(now, selecting.since() + FRESH_REPORT_MILLIS);
+    if (mayWait && reportsAreMissing(primary, selecting.began(), selection)) {
       return true;
     }
-    boolean mayReadOn = !agenda.due(now, selecting.since() + READ_ON_MILLIS);
-    return mayReadOn && circumstances.primaryGone() && someoneReadsOn(primary, circumstances);
+    boolean mayReadOn = !deadline.due(now, selecting.since() + READ_ON_MILLIS);
+    return mayReadOn && selection.primaryGone() && someoneReadsOn(primary, selection);
   }
 
   /** Whether others that come back may have more than the best of those that are there. */
   static boolean othersMayHaveMore(
-      Context ctx, WatchedPrimary primary, DataNode best, Selecting selecting, Agenda agenda) {
+      Context ctx,
+      WatchedPrimary primary,
+      DataNode best,
+      Selecting selecting,
+      NextDeadline deadline) {
     if (!ReplicaSelection.wasNeverSynced(best)) {
       return false;
     }
@@ -57,7 +64,7 @@ final class Patience {
       boolean isBack =
           other.link.isOpen() && other.info().receivedAt() > other.health().lastDownAt();
       long wait = !isBack ? OTHERS_RETURN_MILLIS : other.info().isLoading() ? patience : 0;
-      if (wait > 0 && !agenda.due(ctx.now, since + wait)) {
+      if (wait > 0 && !deadline.due(ctx.now, since + wait)) {
         return true;
       }
     }
@@ -68,18 +75,18 @@ final class Patience {
    * Whether a replica takes a primary that is gone for connected: it has yet to read the last of
    * what that wrote, and who has most of it is not known.
    */
-  private static boolean someoneReadsOn(WatchedPrimary primary, Circumstances circumstances) {
+  private static boolean someoneReadsOn(WatchedPrimary primary, SelectionContext selection) {
     Optional<Endpoint> gone = Optional.of(primary.node().address);
     return primary.replicas().stream()
-        .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
+        .filter(r -> ReplicaSelection.exclusion(r, selection).isEmpty())
         .anyMatch(r -> r.info().replicationUp() && r.info().follows().equals(gone));
   }
 
   /** Whether a replica that could be chosen has not reported since the failover began. */
   private static boolean reportsAreMissing(
-      WatchedPrimary primary, long since, Circumstances circumstances) {
+      WatchedPrimary primary, long since, SelectionContext selection) {
     return primary.replicas().stream()
-        .filter(r -> ReplicaSelection.exclusion(r, circumstances).isEmpty())
+        .filter(r -> ReplicaSelection.exclusion(r, selection).isEmpty())
         .anyMatch(r -> r.info().receivedAt() < since);
   }
 }

@@ -12,13 +12,13 @@ package io.sentinelha.core.engine.model;
  * a switchover after it, and the pause must still be lifted when either has been interrupted. It
  * expires on the server if this supervisor fails.
  */
-public sealed interface Handover
-    permits Handover.None, Handover.Pausing, Handover.CatchingUp, Handover.Promoting {
+public sealed interface WriteDrain
+    permits WriteDrain.None, WriteDrain.Pausing, WriteDrain.CatchingUp, WriteDrain.Promoting {
 
-  Handover NONE = new None();
+  WriteDrain NONE = new None();
 
   /** Nothing is going on. */
-  record None() implements Handover {}
+  record None() implements WriteDrain {}
 
   /**
    * The primary was asked to pause.
@@ -26,7 +26,7 @@ public sealed interface Handover
    * @param requestId who waits for the answer whether it can; 0 when the failover takes place in
    *     any case
    */
-  record Pausing(DataNode from, long requestId, long since) implements Handover {
+  record Pausing(DataNode from, long requestId, long since) implements WriteDrain {
     public Transition<CatchingUp> toCatchingUp(boolean must) {
       return new Transition<>(this, new CatchingUp(from, since, -1, must));
     }
@@ -38,7 +38,7 @@ public sealed interface Handover
    * @param goal how far the primary's stream has come; -1 until it has reported again
    * @param must whether there is no failover unless a replica comes as far
    */
-  record CatchingUp(DataNode from, long since, long goal, boolean must) implements Handover {
+  record CatchingUp(DataNode from, long since, long goal, boolean must) implements WriteDrain {
     public Transition<CatchingUp> withGoal(long offset) {
       return new Transition<>(this, new CatchingUp(from, since, offset, must));
     }
@@ -49,7 +49,7 @@ public sealed interface Handover
   }
 
   /** The failover has begun. */
-  record Promoting(DataNode from, long pausedAt) implements Handover {
+  record Promoting(DataNode from, long pausedAt) implements WriteDrain {
     public Transition<Promoting> renewed(long now) {
       return new Transition<>(this, new Promoting(from, now));
     }
@@ -57,7 +57,7 @@ public sealed interface Handover
 
   /** Whether that node must not be told anything that counts as a write: it would not answer. */
   static boolean silences(WatchedPrimary primary, DataNode node) {
-    Handover stage = primary.handover();
+    WriteDrain stage = primary.drain();
     return (stage instanceof Pausing p && p.from == node)
         || (stage instanceof CatchingUp c && c.from == node)
         || (stage instanceof Promoting m && m.from == node);

@@ -17,8 +17,8 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
-import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
@@ -38,7 +38,7 @@ import java.util.Optional;
  * with its epoch. An account is handed out when something in it became final, again when the
  * attempt is over, and once more if later reports say more about what was lost.
  */
-public final class Chronicle implements FailoverObserver {
+public final class FailoverRecorder implements FailoverObserver {
 
   private static final int MOST_MOMENTS = 200;
   private static final int MOST_VERDICTS = 100;
@@ -73,14 +73,14 @@ public final class Chronicle implements FailoverObserver {
   /** Until the next attempt. */
   private final Aftermath aftermath;
 
-  private final Relapse relapse;
+  private final RestartDataLoss restartLoss;
 
-  public Chronicle(Context ctx, WatchedPrimary primary) {
+  public FailoverRecorder(Context ctx, WatchedPrimary primary) {
     this.ctx = ctx;
     this.primary = primary;
     this.lossNews = new LossNews(ctx, primary);
     this.aftermath = new Aftermath(ctx, lossNews);
-    this.relapse = new Relapse(ctx, primary, lossNews);
+    this.restartLoss = new RestartDataLoss(ctx, primary, lossNews);
   }
 
   // The crisis.
@@ -264,7 +264,7 @@ public final class Chronicle implements FailoverObserver {
   }
 
   private LossCount countLoss(Endpoint successor) {
-    relapse.replacedBy(successor);
+    restartLoss.replacedBy(successor);
     return LossCount.begin(primary, successor, lives, ctx.now);
   }
 
@@ -395,9 +395,9 @@ public final class Chronicle implements FailoverObserver {
 
   private void noteWhoWasNotReached() {
     if (isOwn()) {
-      for (Opinion opinion : primary.opinions()) {
-        if (!forced && !opinion.peer.link.isOpen()) {
-          votes.notReached(opinion.peer.runId);
+      for (PeerState peerState : primary.peerStates()) {
+        if (!forced && !peerState.peer.link.isOpen()) {
+          votes.notReached(peerState.peer.runId);
         }
       }
     }
@@ -415,9 +415,9 @@ public final class Chronicle implements FailoverObserver {
       meanwhile(What.CLAIMS_ROLE, node.address.toString(), "");
     }
     if (lives.reported(primary, node)) {
-      lives.previous().ifPresent(relapse::restarted);
+      lives.previous().ifPresent(restartLoss::restarted);
     }
-    relapse.reported(node);
+    restartLoss.reported(node);
   }
 
   @Override
@@ -430,7 +430,7 @@ public final class Chronicle implements FailoverObserver {
     timeline.addAll(moments);
     timeline.sort(Comparator.comparingLong(Moment::at));
     Map<String, Endpoint> others = new LinkedHashMap<>();
-    primary.opinions().forEach(o -> others.put(o.peer.runId, o.peer.address));
+    primary.peerStates().forEach(o -> others.put(o.peer.runId, o.peer.address));
     return new Account(
         primary.name,
         epoch.value(),
@@ -474,7 +474,7 @@ public final class Chronicle implements FailoverObserver {
     aftermath.pass(archive);
     lives.pass(archive);
     lossNews.pass(archive);
-    relapse.pass(archive);
+    restartLoss.pass(archive);
     lastAsPrimary = archive.number(lastAsPrimary);
   }
 }

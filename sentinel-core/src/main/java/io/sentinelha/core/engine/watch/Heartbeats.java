@@ -3,23 +3,23 @@ package io.sentinelha.core.engine.watch;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.Link;
 import io.sentinelha.core.engine.model.Nodes;
-import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Pace;
 import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Map;
 import java.util.Optional;
 
 /** The traffic that goes on all the time: connections, pings, reports, hellos. */
-public final class Upkeep {
+public final class Heartbeats {
 
   private static final long INFO_URGENT_MILLIS = 1_000;
   private static final long INFO_RECONFIGURING_MILLIS = 100;
@@ -34,13 +34,13 @@ public final class Upkeep {
   /**
    * @param nodes those of all primaries
    */
-  public Upkeep(Context ctx, Nodes nodes) {
+  public Heartbeats(Context ctx, Nodes nodes) {
     this.ctx = ctx;
     this.nodes = nodes;
   }
 
   /** What is due between this supervisor and a peer. */
-  public void run(Peer peer, Agenda agenda) {
+  public void run(Peer peer, NextDeadline deadline) {
     long downAfter = peer.downAfterMillis();
     peer.link.maintain(
         ctx,
@@ -51,19 +51,19 @@ public final class Upkeep {
             downAfter,
             Pace.reconnect(ctx, downAfter, 0),
             0), // It has no subscription.
-        agenda);
-    peer.link.ping(ctx, Pace.ping(ctx, downAfter, nodes.count()), peer.references(), agenda);
-    peer.askKind(agenda);
+        deadline);
+    peer.link.ping(ctx, Pace.ping(ctx, downAfter, nodes.count()), peer.references(), deadline);
+    peer.askKind(deadline);
   }
 
   /** What is due between this supervisor and the nodes of a primary, and hellos about it. */
-  public void run(WatchedPrimary primary, Agenda agenda) {
+  public void run(WatchedPrimary primary, NextDeadline deadline) {
     PrimarySettings settings = primary.settings;
     long downAfter = settings.downAfterMillis();
     Optional<HelloWriter> hello = HelloWriter.of(ctx, primary);
-    boolean isQuiet = !agenda.due(ctx.now, primary.quietUntil);
+    boolean isQuiet = !deadline.due(ctx.now, primary.quietUntil);
     for (DataNode node : primary.nodes()) {
-      int count = node == primary.node() ? ctx.storm.watched() : nodes.count();
+      int count = node == primary.node() ? ctx.throttle.watched() : nodes.count();
       long pingPeriod = Pace.ping(ctx, downAfter, count);
       long refused = node == primary.node() ? settings.refusedDownAfterMillis() : 0;
       node.link.maintain(
@@ -75,18 +75,18 @@ public final class Upkeep {
               downAfter,
               Pace.reconnect(ctx, downAfter, refused),
               Pace.hello(ctx, nodes.count())),
-          agenda);
+          deadline);
       // The report goes first: a ping is answered at any time, a report may decide something.
-      node.askInfo(ctx, infoPeriod(primary, node), settings, agenda);
-      boolean takesNone = Handover.silences(primary, node) || node.pausedUntil() > ctx.now;
+      node.askInfo(ctx, infoPeriod(primary, node), settings, deadline);
+      boolean takesNone = WriteDrain.silences(primary, node) || node.pausedUntil() > ctx.now;
       if (!isQuiet && !takesNone) {
-        hello.ifPresent(h -> sayHello(node, h, pingPeriod, agenda));
+        hello.ifPresent(h -> sayHello(node, h, pingPeriod, deadline));
       }
-      node.link.ping(ctx, pingPeriod, 1, agenda);
+      node.link.ping(ctx, pingPeriod, 1, deadline);
     }
-    for (Opinion opinion : primary.opinions()) {
-      if (!isQuiet || opinion.peer.isOurKind) {
-        hello.ifPresent(h -> sayHello(opinion, h, agenda));
+    for (PeerState peerState : primary.peerStates()) {
+      if (!isQuiet || peerState.peer.isOurKind) {
+        hello.ifPresent(h -> sayHello(peerState, h, deadline));
       }
     }
   }
@@ -95,13 +95,13 @@ public final class Upkeep {
    * Publishes a hello when it is time to, or a little earlier in place of a ping that is due: its
    * answer is a sign of life, too.
    */
-  private void sayHello(DataNode node, HelloWriter hello, long pingPeriod, Agenda agenda) {
+  private void sayHello(DataNode node, HelloWriter hello, long pingPeriod, NextDeadline deadline) {
     if (!node.hello.isFree() || !node.link.canSend(1)) {
       return;
     }
     boolean instead =
         node.hello.dueAt() <= ctx.now + pingPeriod && node.link.isNextPingDue(ctx, pingPeriod);
-    if (instead || agenda.due(ctx.now, node.hello.dueAt())) {
+    if (instead || deadline.due(ctx.now, node.hello.dueAt())) {
       if (Pace.hello(ctx, nodes.count()) > pingPeriod) { // Else no ping would ever be sent.
         node.link.asksLikePing(ctx);
       }
@@ -110,18 +110,18 @@ public final class Upkeep {
     }
   }
 
-  private void sayHello(Opinion opinion, HelloWriter hello, Agenda agenda) {
-    Peer peer = opinion.peer;
-    boolean possible = opinion.hello.isFree() && peer.link.canSend(peer.references());
-    if (possible && agenda.due(ctx.now, opinion.hello.dueAt())) {
-      opinion.hello.sent();
-      peer.link.send(ctx, hello.to(peer.link), opinion.primary().settings.renamedCommands());
+  private void sayHello(PeerState peerState, HelloWriter hello, NextDeadline deadline) {
+    Peer peer = peerState.peer;
+    boolean possible = peerState.hello.isFree() && peer.link.canSend(peer.references());
+    if (possible && deadline.due(ctx.now, peerState.hello.dueAt())) {
+      peerState.hello.sent();
+      peer.link.send(ctx, hello.to(peer.link), peerState.primary().settings.renamedCommands());
     }
   }
 
   private long infoPeriod(WatchedPrimary primary, DataNode node) {
     long usual = ctx.tuning.of(Period.INFO_PERIOD);
-    if (primary.handover() instanceof Handover.CatchingUp) {
+    if (primary.drain() instanceof WriteDrain.CatchingUp) {
       return INFO_PROMOTING_MILLIS; // Writes wait meanwhile.
     }
     if (node == primary.node()) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class GossipTest {
+final class HelloHandlerTest {
 
   private static final String PEER = "a".repeat(40);
   private static final String OTHER = "b".repeat(40);

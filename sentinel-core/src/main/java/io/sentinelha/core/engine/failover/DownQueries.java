@@ -4,16 +4,16 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.context.Agenda;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.Failover.Electing;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /** Asking peers whether they too find a primary down, and, as a candidate, for their vote. */
-public final class Questions {
+public final class DownQueries {
 
   private static final long URGENT_MILLIS = 100;
 
@@ -23,17 +23,17 @@ public final class Questions {
   /** How soon a peer that asks is asked back. */
   private static final long ASK_BACK_MILLIS = 30;
 
-  private Questions() {}
+  private DownQueries() {}
 
-  public static void run(Context ctx, WatchedPrimary primary, Agenda agenda) {
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     boolean isCandidate =
         primary.failover() instanceof Electing electing && electing.asking() != Times.NEVER;
     if (!primary.isDown() && !isCandidate) {
       return;
     }
     long period = period(ctx, primary);
-    for (Opinion opinion : primary.opinions()) {
-      opinion.ask(ctx, period, question(ctx, primary, opinion), agenda);
+    for (PeerState peerState : primary.peerStates()) {
+      peerState.ask(ctx, period, question(ctx, primary, peerState), deadline);
     }
   }
 
@@ -43,21 +43,21 @@ public final class Questions {
     long since =
         primary.isDown() ? primary.node().health().downSince() : primary.failover().since();
     boolean young = ctx.now - since < URGENCY_LASTS_MILLIS;
-    return undecided && young ? Math.min(usual, ctx.storm.stretch(URGENT_MILLIS)) : usual;
+    return undecided && young ? Math.min(usual, ctx.throttle.stretch(URGENT_MILLIS)) : usual;
   }
 
-  private static Request.IsDown question(Context ctx, WatchedPrimary primary, Opinion opinion) {
+  private static Request.IsDown question(Context ctx, WatchedPrimary primary, PeerState peerState) {
     Endpoint address = ctx.spoken(primary.node().address);
     if (primary.failover() instanceof Electing e
         && e.asking() != Times.NEVER
-        && !e.ballot().votes().containsKey(opinion.peer.runId)) {
+        && !e.ballot().votes().containsKey(peerState.peer.runId)) {
       return new Request.IsDown(
           primary.id,
           address,
           e.epoch().value(),
           Optional.of(ctx.myId),
-          opinion.peer.isPlain ? 0 : Electorate.versionOf(ctx.electorate),
-          e.forced() && opinion.peer.isOurKind && mayBeRestrained(primary));
+          peerState.peer.isPlain ? 0 : Electorate.versionOf(ctx.electorate),
+          e.forced() && peerState.peer.isOurKind && mayBeRestrained(primary));
     }
     // What is not on disk is not spoken of.
     long epoch = ctx.durability.saved().currentEpoch().value();
@@ -79,7 +79,7 @@ public final class Questions {
             && !primary.isObjectivelyDown()
             && ctx.now - primary.node().health().downSince() < URGENCY_LASTS_MILLIS;
     if (useful) {
-      primary.opinions().stream()
+      primary.peerStates().stream()
           .filter(o -> !o.saidDown())
           .forEach(o -> o.wantAsk(ctx.now, ASK_BACK_MILLIS));
       primary.touch();

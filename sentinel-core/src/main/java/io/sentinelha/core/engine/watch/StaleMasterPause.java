@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 
@@ -15,11 +15,11 @@ import io.sentinelha.quorum.Ballot;
  * away what it took meanwhile; that order waits until a majority has confirmed the configuration,
  * but the writes do not.
  */
-final class Fence {
+final class StaleMasterPause {
 
   private static final long PAUSE_MILLIS = 3_000;
 
-  private Fence() {}
+  private StaleMasterPause() {}
 
   /** A node that is to be a replica says that it is a primary. */
   static void raise(Context ctx, WatchedPrimary primary, DataNode node) {
@@ -51,7 +51,7 @@ final class Fence {
     }
     long confirming =
         1
-            + primary.opinions().stream()
+            + primary.peerStates().stream()
                 .filter(o -> !o.isDown() && ctx.isVoter(o.peer.runId))
                 .filter(o -> o.heardAt > node.health().lastDownAt())
                 .filter(o -> o.configEpoch.equals(primary.configEpoch))
@@ -60,9 +60,9 @@ final class Fence {
   }
 
   private static boolean comesFirst(Context ctx, WatchedPrimary primary) {
-    return primary.opinions().stream()
+    return primary.peerStates().stream()
         .filter(o -> !o.isDown())
-        .map((Opinion o) -> o.peer.runId)
+        .map((PeerState o) -> o.peer.runId)
         .noneMatch(id -> id.compareTo(ctx.myId) < 0);
   }
 

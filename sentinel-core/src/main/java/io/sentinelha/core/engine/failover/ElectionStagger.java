@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.Link;
-import io.sentinelha.core.engine.model.Opinion;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Comparator;
 
@@ -11,7 +11,7 @@ import java.util.Comparator;
  * first has most votes before the third begins. Where many primaries are down, or votes were split,
  * a vote is given the time that it takes there.
  */
-final class Turns {
+final class ElectionStagger {
 
   private static final long TURN_MILLIS = 15;
   private static final long TURN_AFTER_SPLIT_MILLIS = 40;
@@ -19,7 +19,7 @@ final class Turns {
   private static final long RESTS_IN_TURN = 6;
   private static final long LONGEST_TURNS_MILLIS = 4_000;
 
-  private Turns() {}
+  private ElectionStagger() {}
 
   /**
    * For how long others are let go first. Everybody knows whose turn it is, which is another one's
@@ -29,7 +29,7 @@ final class Turns {
   static long othersFirst(Context ctx, WatchedPrimary primary) {
     Comparator<String> order = order(primary.name);
     long before =
-        primary.opinions().stream()
+        primary.peerStates().stream()
             .filter(o -> o.peer.isOurKind && mayStand(o))
             .filter(o -> order.compare(o.peer.runId, ctx.myId) < 0)
             .count();
@@ -38,13 +38,13 @@ final class Turns {
   }
 
   /** A connection that is being made anew, as in a storm, does not mean that nobody is there. */
-  private static boolean mayStand(Opinion opinion) {
-    Link link = opinion.peer.link;
-    return link.isOpen() || (!opinion.isDown() && !link.isRefused());
+  private static boolean mayStand(PeerState peerState) {
+    Link link = peerState.peer.link;
+    return link.isOpen() || (!peerState.isDown() && !link.isRefused());
   }
 
   private static long turnMillis(Context ctx, WatchedPrimary primary) {
-    long many = ctx.storm.voteMillis();
+    long many = ctx.throttle.voteMillis();
     int splits = primary.candidacy.splits();
     if (splits == 0) {
       return Math.max(TURN_MILLIS, many);

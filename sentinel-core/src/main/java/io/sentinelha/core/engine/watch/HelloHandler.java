@@ -7,11 +7,11 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.Directory;
-import io.sentinelha.core.engine.model.Handover;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.Opinion;
 import io.sentinelha.core.engine.model.Peer;
+import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.WriteDrain;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
@@ -24,12 +24,12 @@ import java.util.Optional;
  *
  * @see "Redis Sentinel's rules: sentinelProcessHelloMessage"
  */
-public final class Gossip {
+public final class HelloHandler {
 
   private final Context ctx;
   private final Directory directory;
 
-  public Gossip(Context ctx, Directory directory) {
+  public HelloHandler(Context ctx, Directory directory) {
     this.ctx = ctx;
     this.directory = directory;
   }
@@ -72,8 +72,11 @@ public final class Gossip {
 
   private void take(WatchedPrimary primary, Hello hello) {
     boolean known =
-        primary.opinion(hello.runId()).filter(o -> o.peer.address.equals(hello.from())).isPresent();
-    Opinion opinion = meet(primary, hello);
+        primary
+            .peerState(hello.runId())
+            .filter(o -> o.peer.address.equals(hello.from()))
+            .isPresent();
+    PeerState peerState = meet(primary, hello);
     Epoch current = new Epoch(hello.currentEpoch());
     Epoch config = new Epoch(hello.configEpoch());
     boolean newer = current.isAfter(ctx.currentEpoch) || config.isAfter(primary.configEpoch);
@@ -83,13 +86,13 @@ public final class Gossip {
     }
     if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {
       Endpoint to = primary.known(hello.primary());
-      if (!mayBeSuperseded(primary, opinion, config)
+      if (!mayBeSuperseded(primary, peerState, config)
           && (primary.has(to) || ctx.isClear(to.host(), primary.name))) {
-        follow(primary, opinion.peer, to, config);
+        follow(primary, peerState.peer, to, config);
       }
     }
-    opinion.heard(config, ctx.now);
-    if (newer || !known || primary.handover() != Handover.NONE) {
+    peerState.heard(config, ctx.now);
+    if (newer || !known || primary.drain() != WriteDrain.NONE) {
       primary.touch();
     } else {
       primary.viewChanged();
@@ -102,20 +105,20 @@ public final class Gossip {
    * is acknowledged under the older configuration. If a majority has adopted it without this
    * supervisor, it is committed and the later election has failed.
    */
-  private boolean mayBeSuperseded(WatchedPrimary primary, Opinion sender, Epoch config) {
+  private boolean mayBeSuperseded(WatchedPrimary primary, PeerState sender, Epoch config) {
     if (!primary.settings.isLossless() || !primary.votes.epoch().isAfter(config)) {
       return false;
     }
     long adopters =
-        primary.opinions().stream()
+        primary.peerStates().stream()
             .filter(o -> ctx.isVoter(o.peer.runId) && (o == sender || o.configEpoch.equals(config)))
             .count();
     return adopters < Ballot.majority(primary.voters());
   }
 
   /** Finds the sender among those that watch the primary, or makes its acquaintance. */
-  private Opinion meet(WatchedPrimary primary, Hello hello) {
-    Optional<Opinion> known = primary.opinion(hello.runId());
+  private PeerState meet(WatchedPrimary primary, Hello hello) {
+    Optional<PeerState> known = primary.peerState(hello.runId());
     if (known.isPresent() && known.get().peer.address.equals(hello.from())) {
       return known.get();
     }
@@ -128,25 +131,25 @@ public final class Gossip {
     } else {
       takeAddressFromOthers(primary, hello.from());
     }
-    Opinion opinion = directory.introduce(primary, hello.runId(), hello.from());
+    PeerState peerState = directory.introduce(primary, hello.runId(), hello.from());
     if (moved) {
-      int others = directory.moveElsewhere(primary, opinion.peer);
+      int others = directory.moveElsewhere(primary, peerState.peer);
       if (others > 0) {
         String words = " " + others + " additional matching instances";
         ctx.announce(Notices.primary(Level.NOTICE, "+sentinel-address-update", primary, words));
       }
     } else {
-      ctx.announce(Notices.peer(Level.NOTICE, "+sentinel", primary, opinion.peer));
+      ctx.announce(Notices.peer(Level.NOTICE, "+sentinel", primary, peerState.peer));
     }
     // The newcomer hears of us now, not at the next turn.
-    opinion.hello.want();
-    return opinion;
+    peerState.hello.want();
+    return peerState;
   }
 
   /** Two supervisors cannot have one address: the one that was known there is gone. */
   private void takeAddressFromOthers(WatchedPrimary primary, Endpoint address) {
-    Optional<Opinion> other =
-        primary.opinions().stream()
+    Optional<PeerState> other =
+        primary.peerStates().stream()
             .filter(o -> ctx.names.place(o.peer.address).equals(ctx.names.place(address)))
             .findFirst();
     if (other.isPresent()) {
@@ -169,7 +172,7 @@ public final class Gossip {
     tellClients(primary, old, to);
     primary.observer.movedBy(from, to, config);
     primary.moveTo(to, from);
-    Fence.lower(ctx, primary, primary.node());
+    StaleMasterPause.lower(ctx, primary, primary.node());
   }
 
   private void tellClients(WatchedPrimary primary, Endpoint from, Endpoint to) {
