@@ -52,7 +52,7 @@ public final class DownDetection {
       if (node == primary.node()) {
         cause.ifPresent(primary.observer::down);
         ctx.throttle.oneMore();
-        onPrimaryDown(ctx, primary);
+        onPrimaryDown(primary);
       }
     } else if (!down && node.isDown()) {
       node.cameBack(ctx.now);
@@ -68,7 +68,7 @@ public final class DownDetection {
    * Everybody is asked at once, and the replicas report, so that a choice is made on fresh data.
    * Hundreds report to candidates only: they would keep everybody from agreeing.
    */
-  private static void onPrimaryDown(Context ctx, WatchedPrimary primary) {
+  private static void onPrimaryDown(WatchedPrimary primary) {
     primary.peerStates().forEach(PeerState::wantAsk);
     if (primary.replicas().size() <= MOST_ASKED_EARLY) {
       primary.replicas().forEach(DataNode::wantInfo);
