@@ -227,7 +227,7 @@ final class Twins {
       constructor.setAccessible(true);
       return Optional.of(constructor.newInstance(values));
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(e);
+      throw new LinkageError(e.getMessage(), e);
     }
   }
 }
