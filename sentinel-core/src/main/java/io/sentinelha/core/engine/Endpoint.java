@@ -1,5 +1,9 @@
 package io.sentinelha.core.engine;
 
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Where a node listens.
  *
@@ -12,10 +16,20 @@ public record Endpoint(String host, int port) {
   /** Nobody can be reached here. */
   public static final Endpoint NOWHERE = new Endpoint("", 0);
 
+  private static final Pattern TEXT = Pattern.compile("\\[?([^\\[\\]]+)]?:(\\d{1,5})");
+
   public Endpoint {
     if (port < 0 || port > 65535) {
       throw new IllegalArgumentException("port must be in 0..65535: got " + port);
     }
+  }
+
+  /** Reads what {@link #toString} writes; empty for anything else. */
+  public static Optional<Endpoint> parse(String text) {
+    Matcher parts = TEXT.matcher(text);
+    return parts.matches() && Integer.parseInt(parts.group(2)) <= 65535
+        ? Optional.of(new Endpoint(parts.group(1), Integer.parseInt(parts.group(2))))
+        : Optional.empty();
   }
 
   /** Whether a connection can be tried at all. */

@@ -48,7 +48,7 @@ public sealed interface Event
         Event.PrimaryLeaves,
         Event.PauseFailovers,
         Event.FailoversPaused,
-        Event.FenceAnswered,
+        Event.ProtocolAnswered,
         Event.Refresh {
 
   /** Begin: the state was loaded and the listener is open. */
@@ -159,26 +159,13 @@ public sealed interface Event
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /**
-   * The answer to {@link Request.FenceReplica}.
-   *
-   * @param epoch the highest one of a fence there, as far as the answer tells
-   * @param offset how far the data of a fenced replica go
-   */
-  record FenceAnswered(LinkId link, long attempt, FenceOutcome outcome, long epoch, long offset)
-      implements Event {}
+* The answer to a request of the lossless failover protocol.
+*
+* @param epoch of the request; 0 if its outcome matters to no failover
+*/
+record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error) implements Event {}
 
-  /** What became of a request to fence a replica, or to let it go on. */
-  enum FenceOutcome {
-    FENCED,
-    FOLLOWS,
-    /** The epoch is over there. */
-    STALE,
-    /** The server has no fences. */
-    UNKNOWN,
-    REFUSED
-  }
-
-  // What others say.
+// What others say.
 
   /** A hello was heard on a data node's pub/sub channel. */
   record HelloHeard(LinkId link, long attempt, String payload) implements Event {}

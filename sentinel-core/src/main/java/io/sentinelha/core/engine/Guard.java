@@ -9,8 +9,9 @@ package io.sentinelha.core.engine;
  * @param maxLagSeconds the primary's {@code min-replicas-max-lag}; at least 1
  * @param syncReplicas the primary's {@code sync-replicas}: so many have a write before it is
  *     acknowledged; 0 leaves that alone, {@link #UNKNOWN} was read from a server without it
+ * @param syncReads the master's {@code sync-reads}; false leaves that alone
  */
-public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
+public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas, boolean syncReads) {
 
   /** What a server has that cannot hold replies back. */
   public static final int UNKNOWN = -1;
@@ -22,8 +23,11 @@ public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
     this(minReplicas, maxLagSeconds, 0);
   }
 
-  public Guard {
-    if (minReplicas < 0 || maxLagSeconds < 1) {
+  public Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
+this(minReplicas, maxLagSeconds, syncReplicas, false);
+}
+
+public Guard { if (minReplicas < 0 || maxLagSeconds < 1) {
       throw new IllegalArgumentException(
           "min-replicas-to-write must be >= 0 and min-replicas-max-lag >= 1: got "
               + minReplicas
@@ -42,13 +46,16 @@ public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
   }
 
   public Guard withSyncReplicas(int value) {
-    return new Guard(minReplicas, maxLagSeconds, value);
-  }
+    return new Guard(minReplicas, maxLagSeconds, value, syncReads); }
+
+public Guard withSyncReads(boolean value) {
+return new Guard(minReplicas, maxLagSeconds, syncReplicas, value);
+}
 
   /** Whether a server that has these settings does all that it can do of this. */
   public boolean isMetBy(Guard found) {
     return minReplicas == found.minReplicas
-        && maxLagSeconds == found.maxLagSeconds
+        && maxLagSeconds == found.maxLagSeconds && (!syncReads || found.syncReads)
         && (!isSynchronous()
             || found.syncReplicas == UNKNOWN
             || syncReplicas == found.syncReplicas);

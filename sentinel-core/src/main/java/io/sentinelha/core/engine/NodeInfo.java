@@ -1,5 +1,12 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.ViewText;
+import io.sentinelha.quorum.view.Position;
+import java.util.Map;
+import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +36,7 @@ import java.util.OptionalLong;
  * @param abstains whether a supervisor says that it cannot vote at present
  * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
  * @param isLongUp whether it was started {@link #SETTLED_MILLIS} ago or earlier
- * @param rank empty when it does not know, or is no bundled server
+ * @param report its state in the failover protocol; empty unless it is a bundled server. The id is empty if it cannot make promises
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
@@ -57,7 +64,7 @@ public record NodeInfo(
     boolean abstains,
     long fencedIn,
     boolean isLongUp,
-    Optional<Rank> rank) {
+    Optional<Report> report) {
 
   /** So long after its start, what a primary took since counts for more than what it lost. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -92,11 +99,9 @@ public record NodeInfo(
         isOurKind,
         abstains,
         fencedIn,
-        isLongUp,
-        rank);
-  }
+        isLongUp, report); }
 
-  /** Reads the text of an INFO reply; lines that make no sense are passed over. */
+/** Reads the text of an INFO reply; lines that make no sense are passed over. */
   public static NodeInfo parse(String text) {
     Parser parser = new Parser();
     text.lines().forEach(parser::line);
@@ -123,7 +128,8 @@ public record NodeInfo(
     private boolean abstains;
     private long fencedIn;
     private boolean isLongUp;
-    private Optional<Rank> rank = Optional.empty();
+    private boolean isBundled;
+private final Map<String, String> protocol = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
     private Optional<String> replId2 = Optional.empty();
@@ -149,7 +155,8 @@ public record NodeInfo(
         case "master_replid2" -> replId2 = Optional.of(value);
         case "master_repl_offset" -> offset = number(value);
         case "second_repl_offset" -> secondOffset = number(value);
-        case "replication_rank" -> rank = Rank.parse(value);
+        case "atomicvar_api" -> isBundled = value.equals("java"); // True of every release.
+case "replication_member", "replication_promised", "replication_view", "replication_rank", "replication_witness", "replication_leading" -> protocol.put(key, value);
         case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
         case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
         case "loading" -> isLoading = value.equals("1");
@@ -274,8 +281,16 @@ public record NodeInfo(
           isOurKind,
           abstains,
           fencedIn,
-          isLongUp,
-          rank);
-    }
-  }
+          isLongUp, isBundled ? Optional.of(report()) : Optional.empty()); }
+
+private Report report() {
+return new Report(
+protocol.getOrDefault("replication_member", ""),
+ViewText.term(protocol.getOrDefault("replication_promised", "")).orElse(Term.NONE),
+ViewText.view(protocol.getOrDefault("replication_view", "")),
+ViewText.rank(protocol.getOrDefault("replication_rank", "")).orElse(Rank.NONE),
+new Position(replId.orElse(""), offset.orElse(0)),
+"1".equals(protocol.get("replication_witness")),
+"1".equals(protocol.get("replication_leading")));
+} }
 }

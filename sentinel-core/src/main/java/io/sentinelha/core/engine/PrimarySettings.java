@@ -93,11 +93,11 @@ public record PrimarySettings(
       return guard;
     }
     Guard kept = guard.isOn() ? guard : STANDARD_GUARD;
-    return isLossless() ? kept.withSyncReplicas(kept.minReplicas()) : kept;
+    return isLossless() ? kept.withSyncReplicas(kept.minReplicas()).withSyncReads(writeSafety == WriteSafety.LINEARIZABLE) : kept;
   }
 
   public boolean isLossless() {
-    return writeSafety == WriteSafety.LOSSLESS;
+    return writeSafety.compareTo(WriteSafety.LOSSLESS) >= 0;
   }
 
   private static void requireAtLeast(long least, long value, String directive) {

@@ -1,5 +1,8 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.Member;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,7 +26,7 @@ public sealed interface Request
         Request.PauseFailovers,
         Request.FenceReplica,
         Request.Demote,
-        Request.FetchStream {
+        Request.FetchStream, Request.Promise, Request.Lead, Request.AddMember {
 
   /** Are you there? */
   record Ping() implements Request {}
@@ -71,8 +74,7 @@ public sealed interface Request
    *     first write on; {@link Guard#OFF} sends nothing
    * @param plain the role change alone first and the rest outside of a transaction, for servers on
    *     which one of the other commands is renamed or forbidden and spoils the transaction
-   * @param epoch of the configuration that names that primary, where replicas are fenced: one that
-   *     was fenced in a later epoch refuses
+   * @param epoch in a lossless group: a node that has seen a later epoch refuses
    */
   record ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain, OptionalLong epoch)
       implements Request {
@@ -114,23 +116,30 @@ public sealed interface Request
       implements Request {}
 
   /**
-   * Follow nobody until told whom, so that what is answered now stays true; or follow again, unless
-   * somebody has fenced the node in a later epoch. Answered by {@code FenceAnswered}.
-   *
-   * @param epoch of the failover
-   * @param up whether to stop following, or to go on
-   */
-  record FenceReplica(long epoch, boolean up) implements Request {}
+* For servers that make no promises: stop replicating, so that INFO stays true. Or resume, unless
+* the node was fenced in a later epoch; any waiting replica then connects at once. This and the
+* following requests are answered by {@code ProtocolAnswered}.
+*
+* @param up whether to stop replicating, or to resume
+*/
+record FenceReplica(long epoch, boolean up) implements Request {}
 
-  /**
-   * Be a replica of this primary, but a fenced one, in one step. For a former primary that has come
-   * back as one; answered like {@link FenceReplica}.
-   */
-  record Demote(long epoch, Endpoint primary) implements Request {}
+/** Become a fenced replica of this master in one step. */
+record Demote(long epoch, Endpoint primary) implements Request {}
 
-  /**
-   * Get the stream up to an offset from another replica; both are fenced in this epoch. Answered at
-   * once by {@code FenceAnswered}, with {@code FOLLOWS} if it is being tried.
-   */
-  record FetchStream(long epoch, Endpoint from, long offset) implements Request {}
+/**
+* Copy another server's data up to a position. The answer comes at once; INFO shows the progress.
+*
+* @param history empty for a fenced server that makes no promises
+*/
+record FetchStream(long epoch, Endpoint from, long offset, String history) implements Request {}
+
+/** Promise a term. The next INFO shows the promise. */
+record Promise(Term term) implements Request {}
+
+/** Start confirming writes, if this is still the process that made the promise. */
+record Lead(View view, String runId) implements Request {}
+
+/** Add a server to the replica set of the master. */
+record AddMember(Member member) implements Request {}
 }

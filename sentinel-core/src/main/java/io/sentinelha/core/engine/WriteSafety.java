@@ -13,7 +13,9 @@ public enum WriteSafety {
    * Writes are acknowledged when replicas have them, and nobody is promoted who may lack one. Where
    * the servers cannot hold replies back, it bounds what can be lost.
    */
-  LOSSLESS;
+  LOSSLESS,
+/** Reads on the master are never stale and never show an unconfirmed write. */
+LINEARIZABLE;
 
   /** The name in files and commands. */
   public String wireName() {

@@ -1,5 +1,6 @@
 package io.sentinelha.core.link;
 
+import java.util.Arrays;
 import io.sentinelha.core.engine.Candidate;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
@@ -20,7 +21,8 @@ final class RequestWriter {
   private static final String MIN_REPLICAS = "min-replicas-to-write";
   private static final String MAX_LAG = "min-replicas-max-lag";
   private static final String SYNC_REPLICAS = "sync-replicas";
-  private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
+  private static final String SYNC_READS = "sync-reads";
+private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
   private static final String OLD_MAX_LAG = "min-slaves-max-lag";
 
   private static final long MILLIS_PER_SECOND = 1_000;
@@ -77,35 +79,28 @@ final class RequestWriter {
     } else if (request instanceof Request.PauseFailovers pause) {
       pauseFailovers(to, order, pause);
     } else if (request instanceof Request.FenceReplica fence) {
-      to.list(
-          answer -> sink.accept(FenceReply.read(order, fence, answer)),
-          "REPLICATION",
-          fence.up() ? "FENCE" : "UNFENCE",
-          Long.toString(fence.epoch()));
-    } else if (request instanceof Request.Demote demote) {
-      Request.FenceReplica fence = new Request.FenceReplica(demote.epoch(), true);
-      to.list(
-          answer -> sink.accept(FenceReply.read(order, fence, answer)),
-          "REPLICATION",
-          "DEMOTE",
-          Long.toString(demote.epoch()),
-          demote.primary().host(),
-          Integer.toString(demote.primary().port()));
-    } else if (request instanceof Request.FetchStream fetch) {
-      to.text(
-          answer -> sink.accept(FenceReply.read(order, fetch, answer)),
-          "REPLICATION",
-          "FETCH",
-          Long.toString(fetch.epoch()),
-          fetch.from().host(),
-          Integer.toString(fetch.from().port()),
-          Long.toString(fetch.offset()));
-    } else {
+      protocol(to, order, fence.up() ? fence.epoch() : 0, fence.up() ? "FENCE" : "UNFENCE", fence.epoch());
+} else if (request instanceof Request.Demote d) {
+protocol(to, order, d.epoch(), "DEMOTE", d.epoch(), d.primary().host(), d.primary().port());
+} else if (request instanceof Request.FetchStream f) {
+protocol(to, order, f.epoch(), "FETCH", f.epoch(), f.from().host(), f.from().port(), f.offset(), f.history());
+} else if (request instanceof Request.Promise promise) {
+protocol(to, order, promise.term().epoch(), "PROMISE", promise.term());
+} else if (request instanceof Request.Lead lead) {
+protocol(to, order, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+} else if (request instanceof Request.AddMember add) {
+protocol(to, order, 0, "ADD", add.member());
+} else {
       throw new AssertionError("no command for " + request);
     }
   }
 
-  private Event ping(Effect.Send order, Answer<String> answer) {
+  /** A subcommand of REPLICATION. An empty argument is left out. */
+private void protocol(Commands to, Effect.Send order, long epoch, Object... words) {
+to.list(answer -> sink.accept(new Event.ProtocolAnswered(order.link(), order.attempt(), epoch, answer.error())), "REPLICATION", Arrays.stream(words).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
+}
+
+private Event ping(Effect.Send order, Answer<String> answer) {
     String text = answer.error().or(answer::value).orElse("");
     PingReply reply = classify(text);
     if (reply.isSignOfLife()) {
@@ -328,14 +323,16 @@ final class RequestWriter {
         lag);
     to.forget("CONFIG", "SET", MIN_REPLICAS, replicas);
     if (guard.isSynchronous()) {
-      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas()));
-    }
+      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas())); }
+if (guard.syncReads()) {
+to.forget("CONFIG", "SET", SYNC_READS, "yes");
+}
   }
 
   /** Two questions, since servers before version 7 take one pattern at a time. */
   private void readGuard(Commands to, Effect.Send order) {
     List<String> words = new ArrayList<>(); // There when the second question is answered.
-    to.list(answer -> add(words, answer), "CONFIG", "GET", SYNC_REPLICAS);
+    to.list(answer -> add(words, answer), "CONFIG", "GET", "sync-re*");
     to.list(
         answer -> {
           add(words, answer);
@@ -354,8 +351,10 @@ final class RequestWriter {
     Optional<Integer> replicas = setting(words, MIN_REPLICAS, OLD_MIN_REPLICAS);
     Optional<Integer> lag = setting(words, MAX_LAG, OLD_MAX_LAG);
     int synced = setting(words, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
-    Optional<Guard> guard =
-        replicas.flatMap(n -> lag.map(seconds -> effective(n, seconds).withSyncReplicas(synced)));
+    // A server without the directive has nothing to correct.
+int at = words.indexOf(SYNC_READS);
+boolean reads = at < 0 || words.subList(at + 1, words.size()).indexOf("no") != 0;
+Optional<Guard> guard = replicas.flatMap(n -> lag.map(seconds -> effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
     return new Event.GuardRead(order.link(), order.attempt(), guard);
   }
 

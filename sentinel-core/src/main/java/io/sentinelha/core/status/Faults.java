@@ -60,7 +60,7 @@ final class Faults {
     } else if (primary.node().isDown()) {
       found.add(outage().from(primary.node().downSince()));
     } else {
-      awaited().ifPresent(found::add);
+      awaited().or(() -> LosslessFindings.fault(primary)).ifPresent(found::add);
       obstacle()
           .ifPresent(
               o ->

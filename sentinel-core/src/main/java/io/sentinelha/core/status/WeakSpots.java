@@ -19,6 +19,7 @@ final class WeakSpots {
     votes(primary, voters, found);
     replicas(primary, found);
     guard(primary, found);
+    found.addAll(LosslessFindings.weakSpots(primary));
     return found;
   }
 
@@ -60,7 +61,10 @@ final class WeakSpots {
               "every replica has priority 0, so none is ever promoted",
               "CONFIG SET replica-priority 100 on one of them"));
     }
-    if (primary.settings().isLossless() && eligible.size() < primary.replicas().size()) {
+    // Bundled servers copy the last writes from such a replica.
+    if (primary.settings().isLossless()
+        && eligible.size() < primary.replicas().size()
+        && LosslessFindings.report(primary.node()).isEmpty()) {
       found.add(
           Finding.advice(
               "priority-0-confirms",

@@ -3,12 +3,15 @@ package io.sentinelha.core.whatif;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -34,7 +37,10 @@ final class NodeActor implements Actor {
   private Optional<NodeInfo> earlier = Optional.empty();
   private boolean promoted;
   private Optional<Endpoint> demotedFor = Optional.empty();
-  private OptionalLong fetched = OptionalLong.empty();
+  private Optional<Request.FetchStream> fetched = Optional.empty();
+  private Optional<Term> promised = Optional.empty();
+  private long fencedIn;
+  private boolean leading;
 
   private NodeActor(
       boolean alive,
@@ -113,7 +119,7 @@ final class NodeActor implements Actor {
         false,
         0,
         false,
-        Optional.empty());
+        NodeInfo.parse(node.infoText()).report());
   }
 
   @Override
@@ -164,24 +170,12 @@ final class NodeActor implements Actor {
       return Optional.of(
           new Event.RoleChangeAnswered(send.link(), send.attempt(), Optional.empty()));
     }
-    if (request instanceof Request.FenceReplica fence) {
-      long offset = last.map(this::offset).flatMap(NodeActor::known).orElse(0L);
-      return Optional.of(
-          new Event.FenceAnswered(
-              send.link(), send.attempt(), outcome(fence), fence.epoch(), offset));
+    if (request instanceof Request.ReadGuard || request instanceof Request.AddMember) {
+      return Optional.empty(); // No choice depends on the answer.
     }
-    if (request instanceof Request.Demote demote) {
-      demotedFor = Optional.of(demote.primary());
-      long offset = last.flatMap(NodeInfo::history).map(History::offset).orElse(0L);
+    if (obey(request)) {
       return Optional.of(
-          new Event.FenceAnswered(
-              send.link(), send.attempt(), Event.FenceOutcome.FENCED, demote.epoch(), offset));
-    }
-    if (request instanceof Request.FetchStream fetch) {
-      fetched = OptionalLong.of(fetch.offset());
-      return Optional.of(
-          new Event.FenceAnswered(
-              send.link(), send.attempt(), Event.FenceOutcome.FOLLOWS, fetch.epoch(), 0));
+          new Event.ProtocolAnswered(send.link(), send.attempt(), 0, Optional.empty()));
     }
     if (request instanceof Request.KillScript) {
       return Optional.of(new Event.KillScriptAnswered(send.link(), send.attempt()));
@@ -189,12 +183,42 @@ final class NodeActor implements Actor {
     throw new AssertionError("a replica is never asked " + request);
   }
 
-  /** One that calls itself a primary cannot be cut off. */
-  private Event.FenceOutcome outcome(Request.FenceReplica fence) {
-    if (last.flatMap(NodeInfo::role).equals(Optional.of(Role.PRIMARY))) {
-      return Event.FenceOutcome.REFUSED;
+  /** Returns false unless it is a request of the lossless protocol. */
+  private boolean obey(Request request) {
+    if (request instanceof Request.FenceReplica fence) {
+      fencedIn = fence.up() ? fence.epoch() : 0;
+    } else if (request instanceof Request.Demote demote) {
+      demotedFor = Optional.of(demote.primary());
+      fencedIn = demote.epoch();
+    } else if (request instanceof Request.FetchStream fetch) {
+      fetched = Optional.of(fetch);
+    } else if (request instanceof Request.Promise promise) {
+      promised = Optional.of(promise.term());
+    } else if (request instanceof Request.Lead) {
+      leading = true;
+    } else {
+      return false;
     }
-    return fence.up() ? Event.FenceOutcome.FENCED : Event.FenceOutcome.FOLLOWS;
+    return true;
+  }
+
+  /** The last report, with the writes that arrive until the master dies and with the promise. */
+  private Report advance(Report last, NodeInfo info) {
+    long offset = offset(info).orElse(last.position().offset());
+    String history =
+        fetched
+            .map(Request.FetchStream::history)
+            .filter(h -> !h.isEmpty())
+            .orElse(last.position().history());
+    boolean grows = info.linkUp().orElse(false) && !last.rank().equals(Rank.NONE);
+    return new Report(
+        last.id(),
+        promised.orElse(last.promised()),
+        last.view(),
+        grows ? last.rank().at(offset) : last.rank(),
+        new Position(history, offset),
+        last.witness(),
+        leading);
   }
 
   private NodeInfo report(NodeInfo info, long now) {
@@ -219,18 +243,14 @@ final class NodeActor implements Actor {
         info.keys(),
         false,
         false,
-        info.fencedIn(),
+        fencedIn,
         info.isLongUp(),
-        info.rank());
-  }
-
-  private static Optional<Long> known(OptionalLong offset) {
-    return offset.isPresent() ? Optional.of(offset.getAsLong()) : Optional.empty();
+        info.report().map(last -> advance(last, info)));
   }
 
   private OptionalLong offset(NodeInfo info) {
     if (fetched.isPresent()) {
-      return fetched;
+      return OptionalLong.of(fetched.get().offset());
     }
     boolean connected = info.linkUp().orElse(false) && followsTheDead(info);
     return connected ? OptionalLong.of(connectedOffset) : info.replicaOffset();

@@ -1,21 +1,27 @@
 package io.sentinelha.core.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What servers with and without fences, and with and without synchronous writes, answer. */
@@ -38,37 +44,45 @@ final class FenceOrderTest {
     }
   }
 
+  static Stream<Arguments> protocolRequests() {
+    Endpoint other = new Endpoint("10.0.0.1", 6379);
+    Member member = new Member("a1", "10.0.0.1:6379");
+    Term term = new Term(7, 42);
+    View view = new View(9, term, 0, List.of(new ReplicaSet(1, List.of(member))));
+    return Stream.of(
+        arguments(new Request.FenceReplica(7, true), "FENCE 7", 7),
+        arguments(new Request.FenceReplica(7, false), "UNFENCE 7", 0),
+        arguments(new Request.Demote(7, other), "DEMOTE 7 10.0.0.1 6379", 7),
+        arguments(new Request.FetchStream(7, other, 100, ""), "FETCH 7 10.0.0.1 6379 100", 7),
+        arguments(
+            new Request.FetchStream(7, other, 100, "abc"), "FETCH 7 10.0.0.1 6379 100 abc", 7),
+        arguments(new Request.Promise(term), "PROMISE 7.42", 7),
+        arguments(new Request.Lead(view, "run"), "LEAD 9/7.42.0;1,a1@10.0.0.1:6379 run", 7),
+        arguments(new Request.AddMember(member), "ADD a1@10.0.0.1:6379", 0));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "-STALEEPOCH Epoch 7 is over: this replica was fenced in 12, STALE, 12",
-    "-ERR unknown command 'REPLICATION', UNKNOWN, 7",
-    "-NOTREPLICA This server follows nobody, REFUSED, 7",
-    "+OK, REFUSED, 7"
-  })
-  void whatIsNoFenceSaysWhy(String reply, FenceOutcome outcome, long epoch) throws Exception {
-    Event.FenceAnswered answer =
-        ask(
-            new Request.FenceReplica(7, true),
-            Event.FenceAnswered.class,
-            request -> request.startsWith("REPLICATION") ? reply : "+OK");
-    assertThat(answer.outcome()).isEqualTo(outcome);
+  @MethodSource("protocolRequests")
+  void aProtocolRequestIsOneSubcommandAndItsAnswerNamesTheEpoch(
+      Request request, String sent, long epoch) throws Exception {
+    Event.ProtocolAnswered answer = ask(request, Event.ProtocolAnswered.class, any -> "+OK");
+
+    assertThat(heard).contains("REPLICATION " + sent);
     assertThat(answer.epoch()).isEqualTo(epoch);
+    assertThat(answer.error()).isEmpty();
   }
 
   @Test
-  void aFencedReplicaSaysHowFarItIsAndIsLetGoByTheSameEpoch() throws Exception {
-    Event.FenceAnswered fenced =
-        ask(
-            new Request.FenceReplica(7, true),
-            Event.FenceAnswered.class,
-            request -> request.startsWith("REPLICATION") ? DATA : "+OK");
-    assertThat(fenced.outcome()).isEqualTo(FenceOutcome.FENCED);
-    assertThat(fenced.offset()).isEqualTo(1_000);
+  void onlyAnErrorReplyIsARefusal() throws Exception {
+    Request fence = new Request.FenceReplica(7, true);
 
-    Event.FenceAnswered free =
-        ask(new Request.FenceReplica(7, false), Event.FenceAnswered.class, request -> "+OK");
-    assertThat(free.outcome()).isEqualTo(FenceOutcome.FOLLOWS);
-    assertThat(heard).contains("REPLICATION FENCE 7", "REPLICATION UNFENCE 7");
+    assertThat(ask(fence, Event.ProtocolAnswered.class, replying(DATA)).error()).isEmpty();
+    assertThat(ask(fence, Event.ProtocolAnswered.class, replying("-STALEEPOCH over")).error())
+        .contains("STALEEPOCH over");
+  }
+
+  private static Function<String, String> replying(String reply) {
+    return request -> request.startsWith("REPLICATION") ? reply : "+OK";
   }
 
   @ParameterizedTest
@@ -103,10 +117,11 @@ final class FenceOrderTest {
             new Request.ReadGuard(),
             Event.GuardRead.class,
             request ->
-                request.equals("CONFIG GET sync-replicas")
+                request.equals("CONFIG GET sync-re*")
                     ? synced
                     : request.startsWith("CONFIG") ? guard : "+OK");
-    assertThat(read.guard()).contains(new Guard(2, 3, expected));
+    assertThat(read.guard())
+        .contains(new Guard(2, 3, expected, true)); // It has no sync-reads to correct.
     assertThat(new Guard(2, 3, 2).isMetBy(read.guard().orElseThrow())).isTrue();
   }
 }

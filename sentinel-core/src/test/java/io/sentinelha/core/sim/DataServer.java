@@ -3,7 +3,6 @@ package io.sentinelha.core.sim;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Event.PingReply;
 import io.sentinelha.core.engine.Farewell;
 import io.sentinelha.core.engine.Guard;
@@ -32,9 +31,7 @@ public final class DataServer extends Host {
 
   private final Replication replication = new Replication(this);
   final ReplicaFence fence = new ReplicaFence(this);
-  final Refusals refusals = new Refusals(this);
-  final Ranking ranking = new Ranking(this);
-  final Trust trust = new Trust(this);
+  final Participant participant = new Participant(this);
   final List<Client> clients = new ArrayList<>();
   private String runId;
   private boolean wasRestarted;
@@ -55,6 +52,7 @@ public final class DataServer extends Host {
   int orders;
 
   private int crons;
+  private boolean wasSynchronous;
   public boolean refusesTransactions;
 
   /** It cannot save, so it refuses writes and pings, and takes everything else. */
@@ -107,6 +105,7 @@ public final class DataServer extends Host {
   }
 
   public void setGuard(Guard value) {
+    wasSynchronous |= guard.isSynchronous();
     guard = value;
   }
 
@@ -176,16 +175,17 @@ public final class DataServer extends Host {
       case EMPTY -> data = Dataset.empty(world.newId(), 0);
       case FOREIGN -> data = Dataset.empty(world.newId(), 1_000_000);
     }
-    if (with != Start.DATA) {
-      ranking.lose(with == Start.EMPTY);
+    if (with == Start.DATA || with == Start.OLD) {
+      participant.restart(with == Start.DATA); // An old file is what a reboot leaves.
+    } else {
+      participant.loseDisk();
     }
     if (isPrimary()) {
-      ranking.freeze();
+      participant.leaveHistory();
       data.fork(world.newId()); // A primary that restarts begins a new stream.
     }
     replication.begin();
-    refusals.forget();
-    trust.restarted(with == Start.DATA);
+
     switch (with) {
       case DATA -> {}
       case OLD -> replaced(before, Observer.Discard.OLD_FILE);
@@ -199,13 +199,8 @@ public final class DataServer extends Host {
 
   void replace(Dataset by) {
     Dataset before = data;
-    if (!by.stream().equals(data.stream())) {
-      ranking.freeze();
-    }
+    participant.leaveHistory();
     data = by;
-    if (!by.isEmpty()) {
-      ranking.copied();
-    }
     replaced(before, Observer.Discard.RESYNC);
   }
 
@@ -273,6 +268,21 @@ public final class DataServer extends Host {
     }
   }
 
+  /** A promise turns sync-replicas on. */
+  void requireSyncReplicas() {
+    guard = guard.isSynchronous() ? guard : guard.withSyncReplicas(1);
+  }
+
+  /** Whether it is a bundled server; redis-server is modelled without sync-replicas. */
+  private boolean isBundled() {
+    return wasSynchronous || guard.isSynchronous();
+  }
+
+  /** Whether it is the master of a term of the failover protocol. */
+  public boolean isLeading() {
+    return participant.state().leading();
+  }
+
   boolean isSynchronous() {
     return guard.isSynchronous();
   }
@@ -312,19 +322,24 @@ public final class DataServer extends Host {
       }
       from.back(new Event.WritesPaused(from.link(), attempt, Optional.empty()));
     } else if (request instanceof Request.FenceReplica order) {
-      FenceOutcome outcome = fence.obey(order);
-      from.back(
-          new Event.FenceAnswered(from.link(), attempt, outcome, fence.epoch(), data.offset()));
+      answer(from, order.up() ? order.epoch() : 0, fence.obey(order));
     } else if (request instanceof Request.Demote order) {
-      FenceOutcome outcome = fence.demote(order);
-      from.back(
-          new Event.FenceAnswered(from.link(), attempt, outcome, fence.epoch(), data.offset()));
+      answer(from, order.epoch(), fence.demote(order));
     } else if (request instanceof Request.FetchStream fetch) {
-      from.back(
-          new Event.FenceAnswered(from.link(), attempt, fence.fetch(fetch), fetch.epoch(), 0));
+      answer(from, fetch.epoch(), replication.fetch(fetch));
+    } else if (request instanceof Request.Promise promise) {
+      answer(from, promise.term().epoch(), participant.promise(promise.term()));
+    } else if (request instanceof Request.Lead lead) {
+      answer(from, lead.view().term().epoch(), participant.lead(lead, runId));
+    } else if (request instanceof Request.AddMember add) {
+      answer(from, 0, participant.add(add));
     } else {
       throw new AssertionError("a data node is never asked " + request);
     }
+  }
+
+  private static void answer(Connection to, long epoch, Optional<String> error) {
+    to.back(new Event.ProtocolAnswered(to.link(), to.attempt(), epoch, error));
   }
 
   /** Asks a supervisor to have another server take over, as the bundled one does when it ends. */
@@ -373,7 +388,11 @@ public final class DataServer extends Host {
       guard = change.guard();
     }
     strays = false;
-    Optional<String> refusal = fence.refusal(change);
+    long promised = participant.state().promised().epoch();
+    Optional<String> refusal =
+        change.epoch().orElse(promised) < promised
+            ? Optional.of("STALEEPOCH")
+            : fence.refusal(change);
     boolean isByHand = change.plain() && change.epoch().isEmpty();
     if (refusal.isEmpty() && (isByHand || isPrimary() || !change.primary().equals(follows))) {
       follow(change.primary()); // From a supervisor, the same primary again lifts no fence.
@@ -405,11 +424,7 @@ public final class DataServer extends Host {
       promotedAt = world.scheduler.now(); // A primary obeys this by remaining one.
     }
     boolean wasFenced = fence.isUp();
-    if (promoted) {
-      refusals.forget();
-    } else if (!whom.equals(follows)) {
-      refusals.ordered();
-    }
+
     fence.lift();
     if (whom.equals(follows)) {
       if (wasFenced) {
@@ -419,10 +434,10 @@ public final class DataServer extends Host {
     }
     follows = whom;
     lacksData = false;
-    trust.changedRole();
+    participant.stepDown();
     if (promoted) {
       world.journal.note(this, "becomes a primary");
-      ranking.freeze();
+      participant.leaveHistory();
       data.fork(world.newId());
       replication.endFollowing();
       promotions++;
@@ -447,16 +462,14 @@ public final class DataServer extends Host {
     History own = data.history();
     return String.format(
         Locale.ROOT,
-        "%s follows %s, has %.4s:%d after %.4s:%d, rank %s%s%s%s",
+        "%s follows %s, has %.4s:%d after %.4s:%d, %s%s",
         this,
         follows.map(Endpoint::host).orElse("nobody"),
         own.id(),
         own.offset(),
         own.previousId(),
         own.forkedAt() - 1,
-        ranking.rank().map(Object::toString).orElse("unknown"),
-        refusals.keepsMore() ? ", keeps more" : "",
-        refusals.refusesEmpty() ? ", refuses an empty primary" : "",
+        participant.report(),
         fence.isUp() ? ", fenced in " + fence.epoch() : "");
   }
 
@@ -475,12 +488,12 @@ public final class DataServer extends Host {
         replica ? OptionalInt.of(priority) : OptionalInt.empty(),
         replica ? OptionalLong.of(isNameless ? 0 : data.offset()) : OptionalLong.empty(),
         Optional.empty(),
-        refusals.refusesEmpty(),
+        false,
         Optional.of(history),
         guard.isOn() ? OptionalInt.of(goodReplicas()) : OptionalInt.empty(),
-        "",
+        isBundled() && world.writesInfoText ? participant.infoText() : "",
         false,
-        refusals.keepsMore(),
+        replica && replication.refusesMaster(),
         isLoading(),
         false,
         OptionalLong.of(data.writes()),
@@ -488,6 +501,6 @@ public final class DataServer extends Host {
         false,
         fence.isUp() ? fence.epoch() : 0,
         world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
-        ranking.rank().filter(rank -> isSynchronous() || !rank.equals(Ranking.LOWEST)));
+        isBundled() ? Optional.of(participant.report()) : Optional.empty());
   }
 }

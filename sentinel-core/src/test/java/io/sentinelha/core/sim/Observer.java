@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.quorum.view.Term;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
@@ -11,6 +12,9 @@ import io.sentinelha.core.engine.Request;
  * from it. Throws {@link Violation} when a rule is broken.
  */
 public interface Observer {
+
+/** A server has begun to lead a term, and may confirm writes. */
+default void leads(DataServer node, Term term) {}
 
   /** A supervisor answers a peer. */
   default void answered(Member who, Request.IsDown question, Reply.DownState answer) {}

@@ -1,11 +1,12 @@
 package io.sentinelha.core.sim;
 
-import io.sentinelha.core.engine.Event.FenceOutcome;
 import io.sentinelha.core.engine.Request;
 import java.util.Optional;
 
-/** Whether a replica was told to follow nobody. It outlasts a restart. */
+/** REPLICATION FENCE and its relatives, with which servers of release fba73d48 are failed over. */
 final class ReplicaFence {
+
+  private static final Optional<String> STALE = Optional.of("STALEEPOCH");
 
   private final DataServer me;
 
@@ -30,54 +31,45 @@ final class ReplicaFence {
     return isUp && epoch == asked && !me.isPrimary() && !me.isLoading();
   }
 
-  /** Somebody has said whom to follow. */
   void lift() {
     isUp = false;
   }
 
-  /** Why an order to follow somebody is not obeyed. */
+  /** Why a role change is refused. */
   Optional<String> refusal(Request.ChangeRole order) {
     boolean isOver = isUp && order.epoch().orElse(epoch) < epoch;
-    return isOver ? Optional.of("STALEEPOCH") : Optional.empty();
+    return isOver ? STALE : Optional.empty();
   }
 
-  FenceOutcome obey(Request.FenceReplica order) {
+  /** Returns the error, if any. */
+  Optional<String> obey(Request.FenceReplica order) {
     if (me.isPrimary() || me.isLoading()) {
-      return FenceOutcome.REFUSED;
+      return Optional.of("NOTREPLICA");
     }
     boolean isOver =
         order.up()
             ? order.epoch() < epoch || (order.epoch() == epoch && !isUp)
             : isUp && order.epoch() < epoch;
     if (isOver) {
-      return FenceOutcome.STALE;
+      return STALE;
     }
     isUp = order.up();
     if (isUp) {
       epoch = order.epoch();
       me.replication().stopFollowing();
-      return FenceOutcome.FENCED;
+    } else {
+      me.replication().connect();
     }
-    me.replication().connect();
-    return FenceOutcome.FOLLOWS;
+    return Optional.empty();
   }
 
-  FenceOutcome demote(Request.Demote order) {
+  Optional<String> demote(Request.Demote order) {
     if (me.isPrimary() && !me.isLoading()) {
       if (order.epoch() <= epoch) {
-        return FenceOutcome.STALE;
+        return STALE;
       }
       me.follow(Optional.of(order.primary()));
     }
     return obey(new Request.FenceReplica(order.epoch(), true));
-  }
-
-  FenceOutcome fetch(Request.FetchStream order) {
-    DataServer source = me.world.server(order.from()).orElseThrow();
-    if (!isUpIn(order.epoch()) || me.isNameless || me.world.network.isCut(me, source)) {
-      return FenceOutcome.REFUSED;
-    }
-    me.replication().fetch(source, order.epoch());
-    return FenceOutcome.FOLLOWS;
   }
 }

@@ -1,5 +1,9 @@
 package io.sentinelha.core.sim;
 
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.Position;
+import java.util.Optional;
+import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Endpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +33,15 @@ final class Replication {
     long ackAt;
     long confirmed = -1;
 
-    Follower(int link, long ackAt) {
+/** Whether it was told the term of this master when the link began. */
+boolean isAdmitted;
+
+String memberId = "";
+
+/** The view that it had stored when it last acknowledged. */
+Optional<View> stored = Optional.empty();
+
+Follower(int link, long ackAt) {
       this.link = link;
       this.ackAt = ackAt;
     }
@@ -43,6 +55,13 @@ final class Replication {
   private long downSince = -1;
   private long heardAt;
   private boolean everUp;
+private boolean refusesMaster;
+
+/** The last view that the current link has announced. */
+private Optional<View> stored = Optional.empty();
+
+/** The link number at which a fetch began; -1 if none is under way. */
+private int fetching = -1;
 
   // As a primary.
   private final Map<DataServer, Follower> followers = new LinkedHashMap<>();
@@ -67,7 +86,12 @@ final class Replication {
     return state == State.UP;
   }
 
-  boolean isLoading() {
+  /** Whether its master is outside the lossless group, as after losing its disk. */
+boolean refusesMaster() {
+return refusesMaster;
+}
+
+boolean isLoading() {
     return state == State.LOADING;
   }
 
@@ -89,7 +113,9 @@ final class Replication {
 
   /** A new process. */
   void begin() {
-    link++;
+refusesMaster = false;
+fetching = -1;
+link++;
     state = State.DOWN;
     everUp = false;
     followers.clear();
@@ -97,6 +123,7 @@ final class Replication {
   }
 
   void endFollowing() {
+fetching = -1;
     everUp =
         false; // Made a replica again, it reports -1 seconds until it is linked, as Redis does.
     link++;
@@ -106,6 +133,8 @@ final class Replication {
   }
 
   void beginFollowing() {
+refusesMaster = false;
+fetching = -1;
     link++;
     down();
     dropFollowers();
@@ -123,85 +152,119 @@ final class Replication {
     waiting.add(new Waiting(replicas, me.data().offset(), then));
   }
 
-  private void confirmed(DataServer replica, int number, long offset) {
-    Follower follower = followers.get(replica);
-    if (follower == null || follower.link != number || !me.isPrimary()) {
-      return;
-    }
-    if (!me.ranking.grows()
-        && me.trust.isGiven()
-        && followers.size() >= me.guard().syncReplicas()) {
-      me.ranking.beginTerm();
-      me.append(0);
-    }
-    follower.confirmed = Math.max(follower.confirmed, offset);
-    List<Waiting> done = waiting.stream().filter(this::isDone).toList();
-    waiting.removeAll(done);
-    done.forEach(reply -> me.trust.confirms(reply.offset));
-    done.forEach(reply -> reply.then.run());
-  }
+  private void confirmed(DataServer replica, int number, long offset, Optional<View> view) {
+Follower follower = followers.get(replica);
+if (follower == null || follower.link != number || !me.isPrimary()) {
+return;
+}
+if (follower.isAdmitted && !view.equals(me.participant.led())) {
+sendTo(replica, number); // The announcement may have met a cut.
+return;
+}
+follower.stored = view;
 
-  private boolean isDone(Waiting reply) {
-    return me.trust.isGiven()
-        && followers.values().stream().filter(f -> f.confirmed >= reply.offset).count()
-            >= reply.replicas;
-  }
+follower.confirmed = Math.max(follower.confirmed, offset);
+List<Waiting> done = waiting.stream().filter(this::isDone).toList();
+waiting.removeAll(done);
+done.forEach(reply -> reply.then.run());
+me.participant.commit();
+}
 
-  /** Tells the primary how far it has come, where replies wait for that. */
-  private void confirmTo(DataServer source) {
-    if (source.isSynchronous() && !world().network.isCut(me, source)) {
-      int number = link;
-      long offset = me.ranking.learnFrom(source) ? me.data().offset() : -1;
-      world()
-          .scheduler
-          .in(
-              world().network.latency(),
-              () -> source.receive(() -> source.replication().confirmed(me, number, offset)));
-    }
-  }
+private boolean isDone(Waiting reply) {
+if (me.participant.isManaged()) {
+return me.participant.led().filter(v -> v.confirmedOffset(this::offsetOf) >= reply.offset).isPresent();
+}
+return followers.values().stream().filter(f -> f.confirmed >= reply.offset).count() >= reply.replicas;
+}
 
-  /** Whoever it followed is not followed any more, but may be again. */
+/** What a member has acknowledged since it stored the current view; -1 for nothing. */
+long offsetOf(String id) {
+if (id.equals(me.participant.state().id())) {
+return me.data().offset();
+}
+for (Follower follower : followers.values()) {
+if (follower.memberId.equals(id) && follower.stored.equals(me.participant.led())) {
+return follower.confirmed;
+}
+}
+return -1;
+}
+
+/** Tells the master how far it has come, where replies wait for that. */
+private void confirmTo(DataServer source) {
+if (source.isSynchronous() && !world().network.isCut(me, source)) {
+int number = link;
+long offset = me.data().offset();
+Optional<View> view = stored;
+world().scheduler.in(world().network.latency(), () -> source.receive(() -> source.replication().confirmed(me, number, offset, view)));
+}
+}
+
+/** Whoever it followed is not followed any more, but may be again. */
   void stopFollowing() {
     down();
   }
 
-  /** Gets the end of the stream from another replica, as long as both are fenced in an epoch. */
-  void fetch(DataServer source, long epoch) {
-    int number = link;
-    Runnable asked =
-        () -> {
-          if (!source.fence.isUpIn(epoch)
-              || isCutFrom(source)
-              || !source.data().continues(me.data(), Long.MAX_VALUE)) {
-            return;
-          }
-          boolean partial = source.data().continues(me.data(), world().backlog());
-          Dataset copy = source.data().copy();
-          world()
-              .scheduler
-              .in(
-                  me.fetchMillis + (partial ? world().network.latency() : world().syncMillis()),
-                  () -> me.receive(() -> fetched(number, epoch, copy)));
-        };
-    world().scheduler.in(world().network.latency(), () -> source.receive(asked));
-  }
+  /** REPLICATION FETCH; returns the error, if any. */
+Optional<String> fetch(Request.FetchStream request) {
+DataServer source = world().server(request.from()).orElseThrow();
+if (me.isPrimary() || !isWaitingIn(request.epoch()) || isUp() || isCutFrom(source)) {
+return Optional.of("ERR cannot fetch");
+}
+if (fetching < 0) {
+down();
+int number = link;
+fetching = number;
+Dataset copy = source.data().copy();
+boolean served = source.isRunning() && source.replication().isWaitingIn(request.epoch());
+boolean partial = copy.continues(me.data(), world().backlog());
+long millis = me.fetchMillis + (partial ? 2 * world().network.latency() : world().syncMillis());
+world().scheduler.in(millis, () -> me.receive(() -> fetched(number, request, served ? Optional.of(copy) : Optional.empty())));
+}
+return Optional.empty();
+}
 
-  private void fetched(int number, long epoch, Dataset copy) {
-    if (number == link && me.fence.isUpIn(epoch) && copy.continues(me.data(), Long.MAX_VALUE)) {
-      adoptStreamOf(copy);
-      me.data().catchUp(copy, copy.offset());
-    }
-  }
+private boolean isWaitingIn(long epoch) {
+return me.fence.isUpIn(epoch) || me.participant.state().isWaitingIn(epoch);
+}
 
-  private void adoptStreamOf(Dataset source) {
+private void fetched(int number, Request.FetchStream request, Optional<Dataset> served) {
+if (number != fetching) {
+return;
+}
+fetching = -1;
+Position wanted = new Position(request.history(), request.offset());
+served.ifPresent(copy -> {
+if (copy.continues(me.data(), Long.MAX_VALUE)) {
+adoptStreamOf(copy);
+me.data().catchUp(copy, copy.offset());
+} else if (new Position(copy.stream(), copy.offset()).covers(wanted)) {
+me.replace(copy);
+}
+});
+}
+
+private void adoptStreamOf(Dataset source) {
     if (!source.stream().equals(me.data().stream())) {
-      me.ranking.freeze();
-    }
+me.participant.leaveHistory();
+}
     me.data().adoptStreamOf(source);
   }
 
-  private void dropFollowers() {
-    waiting.clear();
+  /** A new promise or term. Replies that wait stay, since the same master may win. */
+void closeLinks() {
+if (!me.isPrimary() && state != State.DOWN) {
+down();
+}
+disconnectFollowers();
+}
+
+private void dropFollowers() {
+waiting.clear();
+disconnectFollowers();
+}
+
+private void disconnectFollowers() {
     for (Map.Entry<DataServer, Follower> entry : new ArrayList<>(followers.entrySet())) {
       DataServer replica = entry.getKey();
       int number = entry.getValue().link;
@@ -241,13 +304,14 @@ final class Replication {
       down();
       connect();
     } else if (state == State.UP) {
-      acknowledge();
+acknowledge();
+me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     }
   }
 
   /** Connects to the primary if it can be reached. */
   void connect() {
-    boolean isSilent = me.fence.isUp() && !me.isSynchronous();
+    boolean isSilent = me.fence.isUp() || fetching >= 0;
     if (!me.isRunning() || me.isPrimary() || isSilent || state != State.DOWN) {
       return;
     }
@@ -259,10 +323,7 @@ final class Replication {
     if (me.isSynchronous() && !source.isAlive()) {
       return; // The bundled server tries once a second.
     }
-    if (me.fence.isUp()) {
-      tellWhatItHas(source);
-      return;
-    }
+    
     state = State.CONNECTING;
     heardAt = now();
     int number = ++link;
@@ -273,14 +334,14 @@ final class Replication {
             () -> source.receive(() -> source.replication().requested(me, number)));
   }
 
-  /** A fenced replica asks for nothing. */
-  private void tellWhatItHas(DataServer source) {
-    if (source.isRunning()) {
-      me.refusals.tells(source);
-    }
-  }
+  /** The handshake: whether this replica hangs up on that server. */
+private boolean refuses(DataServer source) {
+Participant own = me.participant;
+refusesMaster = own.state().view().isPresent() && !source.participant.isManaged();
+return own.isManaged() && source.participant.led().filter(own.state()::mayFollow).isEmpty();
+}
 
-  private boolean isCutFrom(DataServer other) {
+private boolean isCutFrom(DataServer other) {
     return world().network.isCut(me, other) || world().network.isCut(other, me);
   }
 
@@ -291,13 +352,15 @@ final class Replication {
     if (!present || isCutFrom(replica)) {
       return;
     }
-    if ((!me.isPrimary() && state != State.UP) || replica.refusals.refuses(me)) {
+    if ((!me.isPrimary() && state != State.UP) || its.refuses(me)) {
       world().scheduler.in(world().network.latency(), () -> its.closedByPrimary(number));
       return;
     }
     boolean partial = me.data().continues(replica.data(), world().backlog());
-    followers.put(replica, new Follower(number, now()));
-    me.trust.attached(replica);
+    Follower follower = new Follower(number, now());
+follower.isAdmitted = me.isLeading() && replica.isSynchronous() && !replica.participant.isOldRelease;
+follower.memberId = replica.participant.state().id();
+followers.put(replica, follower);
     if (partial) {
       long upTo = me.data().offset();
       String stream = me.data().stream();
@@ -355,12 +418,13 @@ final class Replication {
 
   private void up(DataServer source) {
     state = State.UP;
-    everUp = true;
-    me.refusals.flows();
+stored = Optional.empty();
+everUp = true;
+    
     heardAt = now();
     acknowledge();
     confirmTo(source);
-    // What was written while the answer was on its way.
+// What was written while the answer was on its way.
     source.replication().sendTo(me, link);
   }
 
@@ -409,21 +473,32 @@ final class Replication {
     }
     Dataset source = me.data();
     long upTo = source.offset();
-    world()
+Follower follower = followers.get(replica);
+boolean isAdmitted = follower != null && follower.link == number && follower.isAdmitted;
+Optional<View> view = me.participant.led().filter(any -> isAdmitted);
+world()
         .scheduler
         .in(
             world().network.latency(),
-            () -> replica.receive(() -> its.arrived(number, source, upTo)));
+            () -> replica.receive(() -> its.arrived(number, source, upTo, view)));
   }
 
-  private void arrived(int number, Dataset source, long upTo) {
-    if (number != link || state != State.UP || !source.stream().equals(me.data().stream())) {
+  private void arrived(int number, Dataset source, long upTo, Optional<View> view) { if (number != link || state != State.UP || !source.stream().equals(me.data().stream())) {
       return;
     }
     heardAt = now();
-    if (upTo > me.data().offset()) {
-      me.data().catchUp(source, upTo);
-      spread();
+    boolean hasNews = upTo > me.data().offset();
+if (hasNews) {
+me.data().catchUp(source, upTo);
+spread();
+}
+// Arrivals may overtake each other here, which the bytes of a real stream cannot.
+if (view.isPresent() && stored.filter(own -> !view.get().isAfter(own)).isEmpty()) {
+me.participant.follow(view.get());
+stored = view;
+hasNews = true;
+}
+if (hasNews) {
       me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     }
   }

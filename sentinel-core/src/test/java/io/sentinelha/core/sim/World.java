@@ -24,6 +24,10 @@ public final class World {
   public static final String PRIMARY = "p";
 
   public final long seed;
+
+  /** Whether bundled servers fill the text of INFO; only what-if reads it. */
+  public boolean writesInfoText;
+
   public final Scheduler scheduler = new Scheduler();
   public final Journal journal = new Journal(scheduler);
   public final Network network;

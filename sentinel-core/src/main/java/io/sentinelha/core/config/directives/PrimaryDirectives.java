@@ -167,7 +167,7 @@ public final class PrimaryDirectives {
           text(
               Directive.primary(
                       "write-safety",
-                      "<none|guarded|lossless>",
+                      "<none|guarded|lossless|linearizable>",
                       "none",
                       "how much is done so that no acknowledged write is lost")
                   .own(),
@@ -257,7 +257,7 @@ public final class PrimaryDirectives {
 
   private static WriteSafety writeSafety(String value) throws BadValue {
     return WriteSafety.of(value)
-        .orElseThrow(() -> new BadValue("must be none, guarded or lossless", value));
+        .orElseThrow(() -> new BadValue("must be none, guarded, lossless or linearizable", value));
   }
 
   /** Taken even if it is missing: a supervisor that runs must still be able to save. */

@@ -45,7 +45,9 @@ public final class Election {
       boolean hopeless =
           primary.candidacy.lacksReplica(ctx.now, timeout, deadline)
               && !Promotion.isPossible(ctx, primary);
-      if (!hopeless && ctx.mayLead() && isTime(ctx, primary, deadline)) {
+      if (hopeless && ServerViews.mode(primary) != ServerViews.Mode.NONE) {
+        primary.candidacy.blocked();
+      } else if (!hopeless && ctx.mayLead() && isTime(ctx, primary, 0, deadline)) {
         stand(ctx, primary, false);
       }
     }
@@ -57,13 +59,21 @@ public final class Election {
     }
   }
 
-  private static boolean isTime(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
+  static boolean isTime(Context ctx, WatchedPrimary primary, long delay, NextDeadline deadline) {
     return primary.candidacy.isTime(
         ctx,
-        primary.settings.failoverTimeoutMillis(),
+        leaderTimeout(primary),
         isLeaderDown(primary),
-        ElectionStagger.othersFirst(ctx, primary),
+        delay + ElectionStagger.othersFirst(ctx, primary),
         deadline);
+  }
+
+  /** How long a leader may take for one stage. */
+  static long leaderTimeout(WatchedPrimary primary) {
+    long timeout = primary.settings.failoverTimeoutMillis();
+    return ServerViews.mode(primary) == ServerViews.Mode.NONE
+        ? timeout
+        : primary.candidacy.viewChangeMillis(timeout);
   }
 
   private static boolean isLeaderDown(WatchedPrimary primary) {
@@ -290,10 +300,11 @@ public final class Election {
    * finishing is better than leaving two half-made configurations.
    */
   static void supersededBy(Context ctx, WatchedPrimary primary, String candidate, Epoch later) {
+    // The next view change covers whatever an unfinished one has done.
     boolean reversible =
-        primary.failover() instanceof Electing
-            || primary.failover() instanceof Failover.Selecting
-            || primary.failover() instanceof Failover.SendingPromotion;
+        primary.failover() instanceof Failover.AwaitingPromotion awaiting
+            ? awaiting.lead().isPresent()
+            : primary.failover() instanceof Failover.Abortable;
     if (reversible) {
       if (primary.failover().switchover().isPresent()) {
         // A server has one pause for all: ending ours would end the other's. It runs out by itself.

@@ -40,7 +40,10 @@ final class LastPrimary {
   }
 
   private static boolean isMissing(WatchedPrimary primary) {
-    return primary.isObjectivelyDown() && primary.node().isDown() && primary.node().link.isSilent();
+    return ServerViews.mode(primary) == ServerViews.Mode.NONE
+        && primary.isObjectivelyDown()
+        && primary.node().isDown()
+        && primary.node().link.isSilent();
   }
 
   private static Optional<Restraint> restraint(Context ctx, WatchedPrimary primary) {

@@ -210,6 +210,7 @@ public final class PlannedFailover {
    */
   static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
     return primary.failover().switchover().isPresent()
+        && ServerViews.mode(primary) == ServerViews.Mode.NONE
         && !(primary.failover() instanceof Reconfiguring)
         && primary.drain() instanceof Promoting promoting
         && ctx.now >= promoting.pausedAt() + pauseMillis(primary);

@@ -2,24 +2,33 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Restraint;
+import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
+import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
+import io.sentinelha.core.engine.model.Failover.Promising;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a leader does: choose a replica and promote it. {@link Repointing} follows. */
 public final class Promotion {
@@ -39,14 +48,13 @@ public final class Promotion {
 
   private static void step(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (primary.failover() instanceof Selecting selecting) {
-      if (Affirmation.isMeant(primary, selecting.switchover())) {
-        Affirmation.won(ctx, primary, selecting);
-      } else if (primary.failover().switchover().isEmpty()) {
+      if (selecting.switchover().isEmpty()) {
         select(ctx, primary, selecting, deadline);
-      } else if (PlannedFailover.isComplete(ctx, primary)
-          && Lossless.isReady(ctx, primary, selecting, deadline)) {
-        handOver(ctx, primary, selecting);
+      } else {
+        switchOver(ctx, primary, selecting);
       }
+    } else if (primary.failover() instanceof Promising promising) {
+      PromiseRound.run(ctx, primary, promising, deadline);
     } else if (primary.failover() instanceof SendingPromotion sending) {
       order(ctx, primary, sending, deadline);
     } else if (primary.failover() instanceof AwaitingPromotion awaiting) {
@@ -56,20 +64,29 @@ public final class Promotion {
     }
   }
 
-  /** Anybody can end the primary's pause, so in a lossless group the fences have the last word. */
-  private static void handOver(Context ctx, WatchedPrimary primary, Selecting selecting) {
-    Optional<DataNode> target = Switchover.target(ctx, primary);
-    List<DataNode> candidates = Lossless.candidates(primary, selecting);
-    if (target.isPresent()
-        && Shortfall.isBehind(primary, target.get(), candidates, Situation.of(ctx, primary))) {
-      abort(
-          ctx,
-          primary,
-          "-failover-abort-unsafe",
-          "another replica has writes that the chosen one lacks");
+  private static void switchOver(Context ctx, WatchedPrimary primary, Selecting selecting) {
+    boolean keepsMaster = Affirmation.isMeant(primary, selecting.switchover());
+    if (!keepsMaster && !PlannedFailover.isComplete(ctx, primary)) {
+      return;
+    }
+    Optional<DataNode> target =
+        keepsMaster
+            ? Optional.of(primary.node()).filter(node -> node.role().reported() == Role.PRIMARY)
+            : Switchover.target(ctx, primary);
+    if (ServerViews.mode(primary) != Mode.NONE && (keepsMaster || target.isPresent())) {
+      askForPromises(ctx, primary, selecting, target);
+    } else if (keepsMaster) {
+      Affirmation.won(ctx, primary, selecting);
     } else {
       promote(ctx, primary, selecting, target);
     }
+  }
+
+  private static void askForPromises(
+      Context ctx, WatchedPrimary primary, Selecting selecting, Optional<DataNode> wanted) {
+    long nonce = 1 + (ctx.random.nextLong() >>> 33);
+    primary.nodes().forEach(node -> node.asked(Times.NEVER));
+    primary.advance(selecting.toPromising(nonce, ServerViews.members(primary), wanted, ctx.now));
   }
 
   private static void select(
@@ -87,6 +104,10 @@ public final class Promotion {
       giveUp(ctx, primary);
       return;
     }
+    if (ServerViews.mode(primary) != Mode.NONE) {
+      askForPromises(ctx, primary, selecting, Optional.empty());
+      return;
+    }
     boolean mayRestore =
         !selecting.forced()
             && primary.candidacy.isFirstAttempt()
@@ -95,9 +116,6 @@ public final class Promotion {
         && DemotedPrimary.followsNobody(primary, primary.node())
         && DemotedPrimary.livesAsReplica(ctx, primary)) {
       restore(ctx, primary, "the master still has its data, and is told to be one again");
-      return;
-    }
-    if (!Lossless.isReady(ctx, primary, selecting, deadline)) {
       return;
     }
     SelectionContext selection = Situation.of(ctx, primary);
@@ -109,37 +127,56 @@ public final class Promotion {
       abort(ctx, primary, "-failover-abort-no-good-slave", awaited.get().reason());
       return;
     }
-    List<DataNode> candidates = Lossless.candidates(primary, selecting);
-    ReplicaSelection.Choice choice = ReplicaSelection.choose(candidates, selection);
+    ReplicaSelection.Choice choice =
+        ReplicaSelection.choose(List.copyOf(primary.replicas()), selection);
     if (!selecting.forced()
         && choice.best().isPresent()
         && SelectionDelay.othersMayHaveMore(
             ctx, primary, choice.best().get(), selecting, deadline)) {
       return;
     }
-    boolean isBehind =
-        choice
-            .best()
-            .filter(best -> Shortfall.isBehind(primary, best, candidates, selection))
-            .isPresent();
-    if (isBehind && CatchUp.run(ctx, primary, selecting, selection, deadline)) {
-      return;
-    }
     primary.observer.judged(choice.verdicts());
-    if (isBehind && !selecting.forced()) {
-      abort(
-          ctx,
-          primary,
-          "-failover-abort-unsafe",
-          Shortfall.reason(primary, choice.best().orElseThrow(), candidates)
-              + (CatchUp.wasTried(primary, selecting)
-                  ? " and could not fetch: see their logs"
-                  : ""));
-      primary.candidacy.lackedReplica(ctx.now);
+    Optional<String> risk = choice.best().flatMap(best -> riskAmongStockServers(primary, best));
+    if (risk.isPresent() && !selecting.forced()) {
+      abortAsUnsafe(ctx, primary, risk.get());
       return;
     }
-    choice.best().ifPresent(best -> Lossless.warn(ctx, primary, selecting, best, isBehind));
+    risk.ifPresent(why -> warnUnsafe(ctx, choice.best().orElseThrow(), why));
     promote(ctx, primary, selecting, choice.best());
+  }
+
+  /** What lossless can do without promises: it protects the writes that clients WAIT for. */
+  private static Optional<String> riskAmongStockServers(WatchedPrimary primary, DataNode best) {
+    if (!primary.settings.isLossless()) {
+      return Optional.empty();
+    }
+    List<DataNode> up =
+        primary.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
+    int needed = primary.replicas().size() - primary.settings.enforcedGuard().syncReplicas() + 1;
+    if (up.size() < needed) {
+      return Optional.of(
+          "acknowledged writes may be missing: "
+              + up.size()
+              + " replicas answer, "
+              + needed
+              + " are needed");
+    }
+    Optional<String> history = best.info().history().map(History::id);
+    return up.stream()
+        .filter(r -> r.info().history().map(History::id).equals(history))
+        .filter(r -> r.info().offset() > best.info().offset())
+        .findFirst()
+        .map(r -> r.address + " cannot be promoted, and has writes that the others lack");
+  }
+
+  static void abortAsUnsafe(Context ctx, WatchedPrimary primary, String why) {
+    abort(ctx, primary, "-failover-abort-unsafe", why);
+    primary.candidacy.lackedReplica(ctx.now);
+  }
+
+  static void warnUnsafe(Context ctx, DataNode chosen, String why) {
+    String reason = " reason=\"" + why + "\"";
+    ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", chosen.primary, chosen, reason));
   }
 
   private static void promote(
@@ -148,20 +185,40 @@ public final class Promotion {
       giveUp(ctx, primary);
       return;
     }
-    DataNode chosen = best.get();
+    announceChoice(ctx, primary, best.get());
+    primary.advance(selecting.toSendingPromotion(best.get(), ctx.now));
+  }
+
+  /** Makes the winner of a view change the master; it may be the master already. */
+  static void promote(Context ctx, Promising stage, DataNode chosen, Optional<View> view) {
+    WatchedPrimary primary = chosen.primary;
+    Optional<Request.Lead> lead = view.map(v -> new Request.Lead(v, chosen.info().runId()));
+    if (chosen != primary.node()) {
+      announceChoice(ctx, primary, chosen);
+      ctx.announce(Notices.node(Level.NOTICE, "+failover-state-wait-promotion", primary, chosen));
+    }
+    primary.advance(stage.toAwaitingPromotion(chosen, lead, ctx.now));
+    sendPromotion(ctx, primary, chosen, false);
+  }
+
+  private static void announceChoice(Context ctx, WatchedPrimary primary, DataNode chosen) {
     chosen.beingPromoted(true);
     primary.observer.selected(chosen);
     ctx.announce(Notices.node(Level.WARNING, "+selected-slave", primary, chosen));
     ctx.announce(Notices.node(Level.NOTICE, "+failover-state-send-slaveof-noone", primary, chosen));
-    primary.advance(selecting.toSendingPromotion(chosen, ctx.now));
   }
 
   /** Whether a leader could do anything at this moment. */
   static boolean isPossible(Context ctx, WatchedPrimary primary) {
+    if (ServerViews.mode(primary) != Mode.NONE) {
+      return ServerViews.hasQuorum(primary)
+          && (hasFitReplica(ctx, primary) || DemotedPrimary.livesAsReplica(ctx, primary));
+    }
     return (DemotedPrimary.livesAsReplica(ctx, primary) && !DemotedPrimary.belongsToOthers(primary))
         || (!DemotedPrimary.isNamedByMistake(ctx, primary)
-            && Lossless.isPossible(primary)
-            && hasFitReplica(ctx, primary));
+            && ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
+                .filter(best -> riskAmongStockServers(primary, best).isEmpty())
+                .isPresent());
   }
 
   private static boolean hasFitReplica(Context ctx, WatchedPrimary primary) {
@@ -214,11 +271,18 @@ public final class Promotion {
   /** The order, and right behind it the question whether it was obeyed. */
   static void sendPromotion(Context ctx, WatchedPrimary primary, DataNode chosen, boolean plain) {
     PrimarySettings settings = primary.settings;
-    primary.observer.promotionSent(chosen);
-    chosen.link.send(
-        ctx,
-        new Request.ChangeRole(Optional.empty(), settings.enforcedGuard(), plain),
-        settings.renamedCommands());
+    Optional<Request.Lead> lead =
+        primary.failover() instanceof AwaitingPromotion a ? a.lead() : Optional.empty();
+    // A master that only starts a new term keeps its clients.
+    if (lead.isEmpty() || chosen != primary.node() || chosen.role().reported() != Role.PRIMARY) {
+      OptionalLong epoch = lead.stream().mapToLong(l -> l.view().term().epoch()).findAny();
+      primary.observer.promotionSent(chosen);
+      chosen.link.send(
+          ctx,
+          new Request.ChangeRole(Optional.empty(), settings.enforcedGuard(), plain, epoch),
+          settings.renamedCommands());
+    }
+    lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));
     chosen.askInfoNow(ctx, settings);
   }
 
@@ -250,6 +314,20 @@ public final class Promotion {
     node.pointedAt(Optional.empty());
   }
 
+  /** A server refused to lead. If it is still a replica, the role change is being retried. */
+  static void leadRefused(Context ctx, DataNode node, String error) {
+    if (node.primary.failover() instanceof AwaitingPromotion a
+        && a.chosen() == node
+        && a.lead().isPresent()
+        && error.startsWith(STALE)) {
+      abort(
+          ctx,
+          node.primary,
+          "-failover-abort-slave-timeout",
+          "the chosen server refused to lead: " + error);
+    }
+  }
+
   /** It has refused both forms of the order, so waiting is of no use if there is another one. */
   private static void tryAnother(Context ctx, WatchedPrimary primary, DataNode refusing) {
     refusing.refusedPromotion();
@@ -268,7 +346,9 @@ public final class Promotion {
   private static void await(
       Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting, NextDeadline deadline) {
     if (isLost(ctx, primary, awaiting.chosen(), awaiting.since(), deadline)) {
-      if (primary.failover().switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
+      if (ServerViews.mode(primary) != Mode.NONE) {
+        primary.candidacy.timedOut();
+      } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
         Repointing.point(
             ctx, primary, awaiting.chosen(), primary.node().address); // It may have obeyed.
       }
@@ -285,18 +365,15 @@ public final class Promotion {
   /** A chosen replica that went down, or took too long, will not be waited for. */
   private static boolean isLost(
       Context ctx, WatchedPrimary primary, DataNode chosen, long since, NextDeadline deadline) {
-    long timeout = primary.settings.failoverTimeoutMillis();
+    long timeout = Election.leaderTimeout(primary);
     long most =
         primary.failover().switchover().map(s -> Math.min(timeout, s.millis())).orElse(timeout);
     boolean tooLong = deadline.due(ctx.now, since + most + 1);
-    return chosen.isDown() || tooLong;
+    return (chosen.isDown() && chosen.link.isSilent()) || tooLong;
   }
 
   static void abort(Context ctx, WatchedPrimary primary, String event, String why) {
     ctx.announce(Notices.primary(Level.WARNING, event, primary));
-    if (primary.failover() instanceof Selecting || primary.failover() instanceof SendingPromotion) {
-      primary.activeFailover().ifPresent(stage -> Affirmation.nobodyElse(ctx, primary, stage));
-    }
     primary.nodes().forEach(node -> node.beingPromoted(false));
     Optional<SwitchoverRequest> switchover = primary.abortFailover();
     primary.observer.aborted(why);
@@ -306,21 +383,32 @@ public final class Promotion {
 
   /** Gives a switchover up whose pause has ended. */
   static void takeBack(Context ctx, WatchedPrimary primary) {
-    if (primary.failover() instanceof AwaitingPromotion a
-        && a.chosen().link.canSend(1)
-        && !primary.settings.isLossless()) {
+    if (primary.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
       Repointing.point(ctx, primary, a.chosen(), primary.node().address);
     }
     abort(ctx, primary, "-failover-abort-master-timeout", "the pause of writes ended too early");
   }
 
-  /** The chosen replica says that it is a primary. From here on the primary has moved. */
-  public static void confirmed(Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting) {
+  /** The chosen server has sent INFO. If it has taken over, there is no way back from here. */
+  public static void reported(Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting) {
+    DataNode promoted = awaiting.chosen();
+    Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);
+    boolean hasTakenOver =
+        awaiting.lead().isPresent()
+            ? led.equals(awaiting.lead().map(lead -> lead.view().term()))
+            : promoted.role().reported() == Role.PRIMARY && !promoted.isReportOutdated();
+    if (!hasTakenOver) {
+      return;
+    }
+    if (promoted == primary.node()) {
+      Affirmation.won(ctx, primary, awaiting);
+      primary.replicas().forEach(replica -> Repointing.resume(ctx, replica, promoted.address));
+      return;
+    }
     if (PlannedFailover.hasLapsed(ctx, primary)) {
       takeBack(ctx, primary);
       return;
     }
-    DataNode promoted = awaiting.chosen();
     primary.configEpoch = awaiting.epoch();
     long version = primary.touchDurable();
     primary.advance(awaiting.toReconfiguring(version, ctx.now));

@@ -6,6 +6,8 @@ import io.sentinelha.core.engine.History.Kinship;
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -47,6 +49,7 @@ public final class ReplicaSelection {
     LOADING("reading its data from disk"),
     IN_CLUSTER("in cluster mode, where no server can be told whom to follow"),
     ALIAS("its address leads to the master itself"),
+    NO_MEMBER("not yet in the replica set"),
     INFO_TOO_OLD("its last report is too old"),
     LINK_DOWN_TOO_LONG("without its master for too long"),
     FOREIGN_DATA("never synchronised, and its data is not this master's"),
@@ -77,6 +80,8 @@ public final class ReplicaSelection {
    * @param continued the histories that some replica's own goes on from: who still stands in one of
    *     them has missed what came after
    * @param offsetFirst whether who has more goes before who has the smaller priority
+   * @param byRank whether the servers' ranks take the place of their lineage
+   * @param members the ids in the replica set; empty if there is none
    */
   public record SelectionContext(
       long now,
@@ -90,7 +95,9 @@ public final class ReplicaSelection {
       boolean primaryGone,
       long otherwise,
       Set<String> continued,
-      boolean offsetFirst) {
+      boolean offsetFirst,
+      boolean byRank,
+      Set<String> members) {
 
     /** The same, with a choice among the others in view. */
     SelectionContext with(Optional<DataNode> other) {
@@ -106,7 +113,9 @@ public final class ReplicaSelection {
           primaryGone,
           other.map(o -> o.info().offset()).orElse(Long.MAX_VALUE),
           continued,
-          offsetFirst);
+          offsetFirst,
+          byRank,
+          members);
     }
 
     /** Whether the primary may come back with all that it had, because it only hangs. */
@@ -166,7 +175,11 @@ public final class ReplicaSelection {
     if (!replica.hasInfoSince(c.now, oldestInfo(c))) {
       return Optional.of(Exclusion.INFO_TOO_OLD);
     }
-    if (KeptWrites.areTheLast(replica)) {
+    if (!c.members.isEmpty()
+        && !c.members.contains(replica.info().report().map(Report::id).orElse(""))) {
+      return Optional.of(Exclusion.NO_MEMBER);
+    }
+    if (c.byRank || replica.info().keepsMore()) {
       return Optional.empty();
     }
     return replica.info().linkDownMillis() > longestWithoutLink(c)
@@ -264,6 +277,7 @@ public final class ReplicaSelection {
 
   /** What one replica may be better in than another, the weightiest first. */
   enum Criterion {
+    RANK,
     LINEAGE,
     REFUSAL,
     PRIORITY,
@@ -273,6 +287,10 @@ public final class ReplicaSelection {
 
     private Comparator<DataNode> comparator(SelectionContext c) {
       return switch (this) {
+        case RANK ->
+            Comparator.<DataNode, Rank>comparing(
+                    replica -> c.byRank ? ServerViews.rank(replica) : Rank.NONE)
+                .reversed();
         case LINEAGE -> Comparator.comparingInt(replica -> doubt(replica, c));
         case REFUSAL -> Comparator.comparing(replica -> replica.task().refusedPromotion());
         case PRIORITY -> Comparator.comparingInt(replica -> replica.info().priority());
@@ -311,13 +329,13 @@ public final class ReplicaSelection {
 
   /**
    * How doubtful it is that the replica holds the primary's data; 0 is certain, and below that is
-   * one which holds data that the primary itself has lost, or has succeeded it already.
+   * one which holds data that the primary itself has lost.
    */
   static int doubt(DataNode replica, SelectionContext c) {
-    if (KeptWrites.areTheLast(replica) || Lossless.isSuccessor(replica)) {
+    if (!c.byRank && replica.info().keepsMore()) {
       return -1;
     }
-    int doubt = doubtOfLineage(replica, c);
+    int doubt = c.byRank ? 0 : doubtOfLineage(replica, c);
     return replica.info().isIncomplete() ? Math.max(2, doubt) : doubt;
   }
 
@@ -359,11 +377,7 @@ public final class ReplicaSelection {
   }
 
   static Optional<Kinship> kinship(DataNode replica, SelectionContext c) {
-    Optional<Kinship> plain = c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));
-    boolean isAsGoodAsPrior =
-        plain.equals(Optional.of(Kinship.FOREIGN))
-            && FormerPrimary.hasEverything(replica, c.lineage.orElseThrow());
-    return isAsGoodAsPrior ? Optional.of(Kinship.PRIOR) : plain;
+    return c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));
   }
 
   /** A replica reports -1 seconds without its primary when it had none since it started. */

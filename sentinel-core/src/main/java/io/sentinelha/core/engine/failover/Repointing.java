@@ -37,6 +37,14 @@ public final class Repointing {
     }
     boolean timeIsUp =
         deadline.due(ctx.now, stage.since() + primary.settings.failoverTimeoutMillis() + 1);
+    boolean isManaged = ServerViews.isManaged(primary);
+    if (isManaged && (stage.promoted().isDown() || ServerViews.ledBy(stage.promoted()).isEmpty())) {
+      primary.observer.saved();
+      ctx.announce(Notices.primary(Level.WARNING, "+failover-end", primary));
+      finish(ctx, primary, stage); // The next view change needs this supervisor's vote.
+      primary.touch();
+      return;
+    }
     if (stage.promoted().isDown() && !timeIsUp) {
       return; // Nobody can follow it now. If it stays away, it must be failed over in its turn.
     }
@@ -46,8 +54,7 @@ public final class Repointing {
     }
     if (!stage.formerDemoted()) {
       if (isWorthTellingFirst(ctx, primary, stage, deadline)
-          || (!timeIsUp && Standby.mayHaveUndone(ctx, primary, stage))
-          || !Affirmation.isConfirmed(ctx, primary)) {
+          || (!timeIsUp && !isManaged && Standby.mayHaveUndone(ctx, primary, stage))) {
         return;
       }
       primary.observer.saved();
@@ -152,8 +159,8 @@ public final class Repointing {
   }
 
   private static void pointMore(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
-    boolean allAtOnce =
-        primary.failover().switchover().isPresent(); // They have everything: none copies it.
+    // After a switchover none needs a full sync, and in a lossless group writes wait for them.
+    boolean allAtOnce = stage.switchover().isPresent() || ServerViews.isManaged(primary);
     long underWay =
         allAtOnce
             ? Long.MIN_VALUE
@@ -205,18 +212,38 @@ public final class Repointing {
       return;
     }
     OptionalLong epoch =
-        primary.settings.isLossless()
-            ? OptionalLong.of(primary.configEpoch.value())
-            : OptionalLong.empty();
+        ServerViews.mode(primary) == ServerViews.Mode.NONE
+            ? OptionalLong.empty()
+            : OptionalLong.of(epochOf(primary, at));
     node.link.send(
         ctx,
         new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch),
         primary.settings.renamedCommands());
+    if (epoch.isPresent()) {
+      resume(ctx, node, at);
+    }
     if (node.role().reported() == Role.PRIMARY) {
       node.askInfoNow(ctx, primary.settings); // Its last offset is gone once it has copied.
     } else {
       node.wantInfo();
     }
+  }
+
+  /** Has a replica that already names this master connect now; REPLICAOF would do nothing. */
+  static void resume(Context ctx, DataNode node, Endpoint master) {
+    if (node.role().reported() == Role.REPLICA
+        && node.info().follows().equals(Optional.of(master))
+        && node.link.canSend(1)) {
+      Request resume = new Request.FenceReplica(epochOf(node.primary, master), false);
+      node.link.send(ctx, resume, node.primary.settings.renamedCommands());
+      node.wantInfo();
+    }
+  }
+
+  /** Servers refuse a command whose epoch is lower than one that they have promised. */
+  private static long epochOf(WatchedPrimary primary, Endpoint master) {
+    DataNode node = primary.replica(master).orElse(primary.node());
+    return Math.max(primary.configEpoch.value(), ServerViews.promised(node).epoch());
   }
 
   private static boolean isComplete(WatchedPrimary primary, Reconfiguring stage) {

@@ -1,5 +1,7 @@
 package io.sentinelha.core.engine.failover;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.context.Context;
@@ -7,6 +9,7 @@ import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.model.WriteDrain;
+import io.sentinelha.quorum.view.Member;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +30,7 @@ public final class Situation {
 
   private static SelectionContext of(Context ctx, WatchedPrimary primary, boolean offsetFirst) {
     DataNode node = primary.node();
+    boolean byRank = ServerViews.mode(primary) != ServerViews.Mode.NONE;
     SelectionContext plain =
         new SelectionContext(
             ctx.now,
@@ -40,7 +44,11 @@ public final class Situation {
             node.link.isRefused(),
             Long.MAX_VALUE,
             continued(primary),
-            offsetFirst);
+            offsetFirst,
+            byRank,
+            byRank
+                ? ServerViews.members(primary).stream().map(Member::id).collect(toSet())
+                : Set.of());
     boolean someCatchUp = primary.replicas().stream().anyMatch(r -> !r.recovery.isOver());
     return someCatchUp
         ? plain.with(ReplicaSelection.select(List.copyOf(primary.replicas()), plain))

@@ -24,7 +24,8 @@ import java.util.stream.Stream;
  *   <li>The new address was heard of, but the old primary was not told: a voter tells it.
  * </ul>
  *
- * <p>A {@link Lossless} group needs neither: there the old primary cannot confirm a write.
+ * <p>A lossless group of bundled servers needs neither: there the old primary cannot confirm a
+ * write.
  */
 public final class Standby {
 
@@ -40,7 +41,7 @@ public final class Standby {
 
   /** This supervisor voted for the failover of a primary that it finds well. */
   static void begin(WatchedPrimary primary, String leader, Epoch epoch) {
-    if (!primary.settings.isLossless()) {
+    if (ServerViews.mode(primary) == ServerViews.Mode.NONE) {
       primary.beginStandby(leader, epoch);
     }
   }

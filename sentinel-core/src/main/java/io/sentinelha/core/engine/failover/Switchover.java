@@ -76,6 +76,11 @@ public final class Switchover {
     if (ctx.tilt.isActive()) {
       return Optional.of("TILT This supervisor does not trust its clock now: ask another one");
     }
+    if (ServerViews.mode(primary) != ServerViews.Mode.NONE
+        && !isOutOfReach(primary)
+        && !ServerViews.hasQuorum(primary)) {
+      return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
+    }
     if (isOutOfReach(primary)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
@@ -148,7 +153,7 @@ public final class Switchover {
   /** If the failover that has ended was a switchover, resumes writes and reports the failure. */
   static void failed(
       Context ctx, WatchedPrimary primary, Optional<SwitchoverRequest> ended, String why) {
-    if (ended.isPresent()) {
+    if (ended.isPresent() && !Affirmation.isMeant(primary, ended)) {
       long requestId = ended.get().requestId();
       PlannedFailover.stop(ctx, primary);
       primary.candidacy.crisisOver(); // If the primary dies now, nothing keeps this one waiting.
@@ -157,9 +162,7 @@ public final class Switchover {
             isOutOfReach(primary) ? "the master does not answer" : "writes go on as before";
         ctx.answer(requestId, new Reply.Refused("ABORTED " + why + "; " + since));
       }
-      if (!Affirmation.isMeant(primary, ended)) {
-        aborted(ctx, primary, why);
-      }
+      aborted(ctx, primary, why);
     }
   }
 

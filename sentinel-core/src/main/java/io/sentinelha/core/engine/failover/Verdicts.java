@@ -57,7 +57,7 @@ public final class Verdicts {
               + " ms, "
               + ReplicaSelection.longestSilence(c)
               + " allowed";
-      case PRIORITY_ZERO, LOADING, IN_CLUSTER, ALIAS, NO_DATA -> "";
+      case PRIORITY_ZERO, LOADING, IN_CLUSTER, ALIAS, NO_MEMBER, NO_DATA -> "";
       case INFO_TOO_OLD ->
           ": "
               + ago(c.now(), replica.info().receivedAt())
@@ -103,6 +103,8 @@ public final class Verdicts {
 
   private static String inferiority(DataNode best, DataNode other, SelectionContext c) {
     return switch (ReplicaSelection.decisive(best, other, c)) {
+      case RANK ->
+          "rank " + ServerViews.rank(other) + ", the chosen one has " + ServerViews.rank(best);
       case LINEAGE -> lineage(other, c) + "; the chosen one: " + lineage(best, c);
       case REFUSAL -> "it has refused to be promoted";
       case PRIORITY ->
@@ -135,6 +137,9 @@ public final class Verdicts {
   private static String lineage(DataNode replica, SelectionContext c) {
     if (replica.info().isIncomplete()) {
       return "lacks what a command of the master did that it cannot run";
+    }
+    if (c.byRank()) {
+      return "rank " + ServerViews.rank(replica);
     }
     return switch (ReplicaSelection.doubt(replica, c)) {
       case -1 -> "has data that the master came back without";

@@ -69,8 +69,9 @@ public final class Voting {
     if (!question.ordered() && FailoverInhibitors.of(ctx, primary).isPresent()) {
       return false;
     }
-    if (primary.settings.isLossless() && primary.failover() instanceof Failover.Reconfiguring) {
-      return false; // It asks about the former primary, and would undo what the new one has taken.
+    if (primary.failover() instanceof Failover.Reconfiguring
+        && ServerViews.mode(primary) != ServerViews.Mode.NONE) {
+      return false; // The candidate asks about the former master, so it would only cause an outage.
     }
     return ctx.electorate
         .map(e -> e.mayVote(ctx.myId, question.candidate(), question.electorate(), asked))

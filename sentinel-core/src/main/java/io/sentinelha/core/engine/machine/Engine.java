@@ -13,9 +13,9 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.Lossless;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.PromiseRound;
 import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Verdicts;
@@ -203,8 +203,8 @@ public final class Engine {
                 node.writesPaused(e.error(), ctx.now);
                 PlannedFailover.answered(ctx, node, e.error());
               });
-    } else if (event instanceof Event.FenceAnswered e) {
-      present(e.link(), e.attempt()).ifPresent(node -> Lossless.answered(ctx, node, e));
+    } else if (event instanceof Event.ProtocolAnswered e) {
+      present(e.link(), e.attempt()).ifPresent(node -> PromiseRound.answered(ctx, node, e));
     } else {
       return false;
     }

@@ -3,7 +3,6 @@ package io.sentinelha.core.engine.machine;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Timers.Schedulable;
-import io.sentinelha.core.engine.failover.Affirmation;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Pauses;
@@ -11,6 +10,7 @@ import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.Standby;
 import io.sentinelha.core.engine.failover.Switchover;
+import io.sentinelha.core.engine.failover.ViewUpkeep;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -48,10 +48,11 @@ final class Rounds {
     if (!ctx.tilt.isActive()) {
       DownDetection.run(ctx, primary, deadline);
       PlannedFailover.run(ctx, primary, deadline);
+      ViewUpkeep.run(ctx, primary, deadline);
       Election.run(ctx, primary, deadline);
       Promotion.run(ctx, primary, deadline);
       Switchover.run(ctx, primary, deadline);
-      Affirmation.run(ctx, primary, deadline);
+
       Standby.run(ctx, primary, deadline);
       GuardKeeper.run(ctx, primary, deadline);
       DownQueries.run(ctx, primary, deadline);

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public final class Candidacy {
 
+  private static final long VIEW_CHANGE_MILLIS = 1_500;
   private static final long RETRY_BASE_MILLIS = 500;
   private static final long RETRY_MAX_MILLIS = 30_000;
   private static final long FAILOVER_TIMEOUTS_WITHOUT_REPLICA = 2;
@@ -21,6 +22,9 @@ public final class Candidacy {
   private long notBefore = Times.NEVER;
   private int splits;
   private int failures;
+
+  /** How often a view change was given up or interrupted because it took too long. */
+  private int timeouts;
 
   /** When the last attempt found no replica fit to be promoted. */
   private long lackedReplicaAt = Times.NEVER;
@@ -93,7 +97,27 @@ public final class Candidacy {
     plannedAt = Times.NEVER;
   }
 
+  /**
+   * How long a view change may take before another one replaces it. Competing leaders cost no
+   * write, so this starts short; it doubles, so that a slow one completes in the end.
+   */
+  public long viewChangeMillis(long failoverTimeout) {
+    return Math.min(failoverTimeout, VIEW_CHANGE_MILLIS << Math.min(timeouts, 10));
+  }
+
+  public void timedOut() {
+    timeouts++;
+  }
+
+  /** No attempt could succeed now, so the first one that can is not delayed by earlier failures. */
+  public void blocked() {
+    failures = 0;
+    notBefore = Times.NEVER;
+    plannedAt = Times.NEVER;
+  }
+
   public void started() {
+    timeouts += votedFor.isPresent() ? 1 : 0;
     plannedAt = Times.NEVER;
     votedFor = Optional.empty();
   }
@@ -119,6 +143,7 @@ public final class Candidacy {
     notBefore = Times.NEVER;
     splits = 0;
     failures = 0;
+    timeouts = 0;
     lackedReplicaAt = Times.NEVER;
     votedFor = Optional.empty();
   }
@@ -128,6 +153,7 @@ public final class Candidacy {
     notBefore = archive.number(notBefore);
     splits = archive.small(splits);
     failures = archive.small(failures);
+    timeouts = archive.small(timeouts);
     votedFor = archive.optional(String.class, votedFor);
     votedAt = archive.number(votedAt);
     lackedReplicaAt = archive.number(lackedReplicaAt);

@@ -48,9 +48,6 @@ public final class DataNode {
   /** What a restarted master had before. */
   public final RestartTracker restartTracker = new RestartTracker();
 
-  /** The replica's fence in a lossless group. */
-  public final CutOff cutOff = new CutOff();
-
   private LastInfo info = LastInfo.NONE;
   private String infoText = "";
   private NodeHealth health = NodeHealth.UNKNOWN;
@@ -64,7 +61,7 @@ public final class DataNode {
     this.primary = primary;
     this.address = address;
     this.link = new Link(link, Audience.DATA_NODE, ctx.now);
-    this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false, false);
+    this.role = new ObservedRole(assumed, ctx.now, false, ctx.now, false, false);
   }
 
   public LastInfo info() {
@@ -224,24 +221,14 @@ public final class DataNode {
       followsSince(now);
     }
     if (followsPrimary()) {
-      role =
-          role.withHistory(
-              role.hasLed(),
-              role.hasFollowed() || reply.linkUp().orElse(false),
-              role.hasBeenItsReplica() || reply.primary().isPresent());
+      role = role.withHistory(role.hasLed(), role.hasFollowed() || reply.linkUp().orElse(false));
     }
     boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsPrimary();
     if (lostMaster || (info.keepsMore() && !before.keepsMore())) {
       primary.node().wantInfo(); // The master may have been demoted, or restarted with less data.
     }
-    cutOff.takeReport(reply.fencedIn(), now);
-    cutOff.reportCame();
-    restartTracker.reported(this, now);
-  }
 
-  /** The node reported its offset in another reply than INFO. */
-  public void reportedOffset(long offset) {
-    info = info.withOffset(offset);
+    restartTracker.reported(this, now);
   }
 
   public boolean followsPrimary() {
@@ -262,7 +249,7 @@ public final class DataNode {
 
   /** The group's master has reported the master role. */
   public void confirmedAsMaster() {
-    role = role.withHistory(true, role.hasFollowed(), role.hasBeenItsReplica());
+    role = role.withHistory(true, role.hasFollowed());
   }
 
   /** Assumes a role until the node reports one. */
@@ -282,6 +269,11 @@ public final class DataNode {
     task = task.withPromotion(isChosen, task.refusedPromotion());
   }
 
+  /** A request of the lossless protocol was sent. */
+  public void asked(long now) {
+    task = task.withAskedAt(now);
+  }
+
   public void refusedPromotion() {
     task = task.withPromotion(task.beingPromoted(), true);
   }
@@ -296,14 +288,13 @@ public final class DataNode {
     guardPoll = new GuardPoll(Times.NEVER, guardPoll.fixedAt, false);
     pointedAt(Optional.empty());
     hello.connectionRenewed();
-    cutOff.connectionRenewed();
   }
 
   /** Drops the state that referred to the previous master. */
   void clearTasks() {
     info = info.afterSwitch();
     health = health.afterSwitch();
-    role = role.withHistory(role.hasLed(), role.hasFollowed(), false);
+
     task = NodeTask.NONE.withPointedAt(task.pointedAt());
     roleRetry.over();
     restartTracker.over();
@@ -324,7 +315,7 @@ public final class DataNode {
     hello.pass(archive);
     roleRetry.pass(archive);
     recovery.pass(archive);
-    cutOff.pass(archive);
+
     restartTracker.pass(archive);
   }
 }

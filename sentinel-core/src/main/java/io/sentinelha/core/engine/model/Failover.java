@@ -1,9 +1,14 @@
 package io.sentinelha.core.engine.model;
 
+import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Term;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The stage of this supervisor's own failover or switchover of one master. Each stage offers the
@@ -14,8 +19,8 @@ import java.util.Optional;
  *            └───────────┴──────────────┴──────────────────┴─ abort ──────────────────→ Idle
  * </pre>
  *
- * <p>A confirmed promotion cannot be aborted. A newer configuration or a reset interrupts any
- * stage.
+ * <p>In a lossless group, Promising takes the place of SendingPromotion. A confirmed promotion
+ * cannot be aborted. A newer configuration or a reset interrupts any stage.
  *
  * <p>Checkpoints number the stages in the order of the {@code permits} clauses.
  */
@@ -85,7 +90,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
 
   /** A stage before the promotion is confirmed. */
   sealed interface Abortable extends Active
-      permits Electing, Selecting, SendingPromotion, AwaitingPromotion {
+      permits Electing, Selecting, Promising, SendingPromotion, AwaitingPromotion {
     default Transition<Idle> abort() {
       return new Transition<>(this, IDLE);
     }
@@ -138,6 +143,52 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     public Transition<SendingPromotion> toSendingPromotion(DataNode chosen, long now) {
       return new Transition<>(this, new SendingPromotion(attempt, now, chosen));
     }
+
+    public Transition<Promising> toPromising(
+        long nonce, List<Member> known, Optional<DataNode> wanted, long now) {
+      Term term = new Term(epoch().value(), nonce);
+      return new Transition<>(
+          this, new Promising(attempt, now, term, known, wanted, List.of(), Optional.empty()));
+    }
+  }
+
+  /**
+   * Collecting the promises of a view change.
+   *
+   * @param known the members of the views that were read before the first promise was requested
+   * @param wanted the target of a switchover, or the master that is to stay
+   * @param refused the servers that answered a request with an error
+   * @param fetching the server that copies the last writes
+   */
+  record Promising(
+      Attempt attempt,
+      long since,
+      Term term,
+      List<Member> known,
+      Optional<DataNode> wanted,
+      List<DataNode> refused,
+      Optional<DataNode> fetching)
+      implements Abortable {
+    @Override
+    public String wireName() {
+      return "select_slave";
+    }
+
+    public Transition<Promising> refusedBy(DataNode node) {
+      List<DataNode> all = Stream.concat(refused.stream(), Stream.of(node)).distinct().toList();
+      return new Transition<>(
+          this, new Promising(attempt, since, term, known, wanted, all, fetching));
+    }
+
+    public Transition<Promising> fetchingBy(DataNode node) {
+      return new Transition<>(
+          this, new Promising(attempt, since, term, known, wanted, refused, Optional.of(node)));
+    }
+
+    public Transition<AwaitingPromotion> toAwaitingPromotion(
+        DataNode chosen, Optional<Request.Lead> lead, long now) {
+      return new Transition<>(this, new AwaitingPromotion(attempt, now, chosen, lead, false));
+    }
   }
 
   /** A replica is chosen; the promotion command waits for a connection to it. */
@@ -148,16 +199,19 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<AwaitingPromotion> toAwaitingPromotion(long now) {
-      return new Transition<>(this, new AwaitingPromotion(attempt, now, chosen, false));
+      return new Transition<>(
+          this, new AwaitingPromotion(attempt, now, chosen, Optional.empty(), false));
     }
   }
 
   /**
    * The command is sent; the replica has yet to report the master role.
    *
+   * @param lead present if the server must also start leading a view
    * @param plain whether the command was retried without its transaction
    */
-  record AwaitingPromotion(Attempt attempt, long since, DataNode chosen, boolean plain)
+  record AwaitingPromotion(
+      Attempt attempt, long since, DataNode chosen, Optional<Request.Lead> lead, boolean plain)
       implements Abortable {
     @Override
     public String wireName() {
@@ -165,7 +219,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
     }
 
     public Transition<AwaitingPromotion> retriedPlain() {
-      return new Transition<>(this, new AwaitingPromotion(attempt, since, chosen, true));
+      return new Transition<>(this, new AwaitingPromotion(attempt, since, chosen, lead, true));
     }
 
     public Transition<Reconfiguring> toReconfiguring(long moved, long now) {

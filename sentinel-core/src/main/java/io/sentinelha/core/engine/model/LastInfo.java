@@ -3,9 +3,9 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
-import io.sentinelha.core.engine.Rank;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.quorum.view.Report;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,6 +14,8 @@ import java.util.OptionalLong;
  * A node's last INFO reply. Where the reply omits a field, an earlier value may remain: a promoted
  * replica keeps its priority and the master that it replicated from.
  *
+ * @param report the state of a bundled server in the failover protocol
+ * @param fencedIn the epoch of REPLICATION FENCE; 0 if the node is not fenced
  * @param goodReplicas -1 if not reported
  * @param attached the replicas that are connected to the node
  * @param refusesEmpty the replica keeps its data because its master restarted empty
@@ -26,7 +28,8 @@ public record LastInfo(
     long receivedAt,
     String runId,
     Optional<History> history,
-    Optional<Rank> rank,
+    Optional<Report> report,
+    long fencedIn,
     int goodReplicas,
     List<Endpoint> attached,
     Optional<Endpoint> follows,
@@ -37,7 +40,6 @@ public record LastInfo(
     boolean announced,
     boolean refusesEmpty,
     boolean keepsMore,
-    long keepsMoreSince,
     boolean isIncomplete,
     boolean isLoading,
     long lastLoadingAt,
@@ -53,6 +55,7 @@ public record LastInfo(
           "",
           Optional.empty(),
           Optional.empty(),
+          0,
           -1,
           List.of(),
           Optional.empty(),
@@ -63,7 +66,6 @@ public record LastInfo(
           true,
           false,
           false,
-          Times.NEVER,
           false,
           false,
           Times.NEVER,
@@ -85,7 +87,8 @@ public record LastInfo(
         now,
         reply.runId().orElse(runId),
         reply.history().or(() -> history),
-        reply.rank(),
+        reply.report(),
+        reply.fencedIn(),
         reply.goodReplicas().orElse(-1),
         reply.replicas().stream().map(group::known).toList(),
         master,
@@ -96,7 +99,6 @@ public record LastInfo(
         reply.announced().orElse(announced),
         reply.refusesEmpty(),
         reply.keepsMore() || stillKeepsMore,
-        reply.keepsMore() && !keepsMore ? now : keepsMoreSince,
         reply.isIncomplete(),
         reply.isLoading(),
         reply.isLoading() ? now : lastLoadingAt,
@@ -105,22 +107,15 @@ public record LastInfo(
         reply.keys().isPresent() ? reply.keys() : keys);
   }
 
-  LastInfo withOffset(long reached) {
-    return with(goodReplicas, reached, keepsMore);
-  }
-
   /** Drops the fields that referred to the previous master. */
   LastInfo afterSwitch() {
-    return with(-1, offset, false);
-  }
-
-  private LastInfo with(int goodReplicas, long offset, boolean keepsMore) {
     return new LastInfo(
         receivedAt,
         runId,
         history,
-        rank,
-        goodReplicas,
+        report,
+        fencedIn,
+        -1,
         attached,
         follows,
         replicationUp,
@@ -129,8 +124,7 @@ public record LastInfo(
         offset,
         announced,
         refusesEmpty,
-        keepsMore,
-        keepsMoreSince,
+        false,
         isIncomplete,
         isLoading,
         lastLoadingAt,

@@ -10,16 +10,18 @@ import java.util.Optional;
  * @param since when {@code reconfiguration} last changed
  * @param refusedPromotion the node rejected a promotion since its start and the last switch
  * @param pointedAt the target of the last REPLICAOF, while it may be retried without a transaction
+ * @param askedAt when the last request of the lossless protocol was sent
  */
 public record NodeTask(
     Reconfiguration reconfiguration,
     long since,
     boolean beingPromoted,
     boolean refusedPromotion,
-    Optional<Endpoint> pointedAt) {
+    Optional<Endpoint> pointedAt,
+    long askedAt) {
 
   static final NodeTask NONE =
-      new NodeTask(Reconfiguration.NONE, Times.NEVER, false, false, Optional.empty());
+      new NodeTask(Reconfiguration.NONE, Times.NEVER, false, false, Optional.empty(), Times.NEVER);
 
   /** A replica's progress toward a new master. */
   public enum Reconfiguration {
@@ -37,14 +39,18 @@ public record NodeTask(
   }
 
   NodeTask withReconfiguration(Reconfiguration stage, long now) {
-    return new NodeTask(stage, now, beingPromoted, refusedPromotion, pointedAt);
+    return new NodeTask(stage, now, beingPromoted, refusedPromotion, pointedAt, askedAt);
   }
 
   NodeTask withPromotion(boolean isChosen, boolean refused) {
-    return new NodeTask(reconfiguration, since, isChosen, refused, pointedAt);
+    return new NodeTask(reconfiguration, since, isChosen, refused, pointedAt, askedAt);
   }
 
   NodeTask withPointedAt(Optional<Endpoint> master) {
-    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, master);
+    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, master, askedAt);
+  }
+
+  NodeTask withAskedAt(long now) {
+    return new NodeTask(reconfiguration, since, beingPromoted, refusedPromotion, pointedAt, now);
   }
 }

@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.Role;
  * @param followsSince when the node's role or its master last changed
  * @param hasLed the node has reported the master role since it became the group's master
  * @param hasFollowed the node was seen connected to the group's master, even if before a restart
- * @param hasBeenItsReplica the node has named the current master since the last switch
  */
 public record ObservedRole(
     Role reported,
@@ -17,25 +16,21 @@ public record ObservedRole(
     boolean returnedInRole,
     long followsSince,
     boolean hasLed,
-    boolean hasFollowed,
-    boolean hasBeenItsReplica) {
+    boolean hasFollowed) {
 
   ObservedRole assumed(Role role, long now) {
-    return new ObservedRole(role, now, false, now, false, hasFollowed, hasBeenItsReplica);
+    return new ObservedRole(role, now, false, now, false, hasFollowed);
   }
 
   ObservedRole changed(Role role, boolean returned, long now) {
-    return new ObservedRole(
-        role, now, returned, followsSince, hasLed, hasFollowed, hasBeenItsReplica);
+    return new ObservedRole(role, now, returned, followsSince, hasLed, hasFollowed);
   }
 
   ObservedRole withFollowsSince(long now) {
-    return new ObservedRole(
-        reported, since, returnedInRole, now, hasLed, hasFollowed, hasBeenItsReplica);
+    return new ObservedRole(reported, since, returnedInRole, now, hasLed, hasFollowed);
   }
 
-  ObservedRole withHistory(boolean led, boolean followed, boolean wasReplica) {
-    return new ObservedRole(
-        reported, since, returnedInRole, followsSince, led, followed, wasReplica);
+  ObservedRole withHistory(boolean led, boolean followed) {
+    return new ObservedRole(reported, since, returnedInRole, followsSince, led, followed);
   }
 }

@@ -24,11 +24,6 @@ public final class Recovery {
     return target == NOTHING;
   }
 
-  /** Whether data up to this offset have all that it may have lost. */
-  public boolean isMadeUpForBy(long offset) {
-    return offset >= target;
-  }
-
   public void begin(long now) {
     target = UNKNOWN;
     since = now;

@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.Votes;
+import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -482,7 +483,9 @@ public final class WatchedPrimary extends Schedulable {
 
   /** Whether a majority must agree to the failover although it was ordered. */
   public boolean needsVotesWhenOrdered() {
-    return failover.switchover().isPresent() || settings.isLossless();
+    return failover.switchover().isPresent()
+        || settings.isLossless()
+        || node.info().report().flatMap(Report::view).isPresent();
   }
 
   /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */

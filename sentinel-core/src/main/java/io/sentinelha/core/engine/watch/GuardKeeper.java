@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.watch;
 
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
@@ -10,6 +11,7 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import java.util.List;
 
 /**
  * Keeps the guard on a primary: reads its min-replicas settings every second, mends what somebody
@@ -22,26 +24,35 @@ public final class GuardKeeper {
   private GuardKeeper() {}
 
   public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
-    DataNode node = primary.node();
-    boolean applies =
-        primary.settings.enforcedGuard().isOn()
-            && primary.isIdle()
-            && node.role().reported() == Role.PRIMARY;
-    if (!applies || node.guardPoll().inFlight() || !node.link.canSend(1)) {
-      return;
+    for (DataNode node :
+        primary.settings.isLossless() ? primary.nodes() : List.of(primary.node())) {
+      long readAt = node.guardPoll().readAt();
+      long period = node == primary.node() ? PERIOD_MILLIS : ctx.tuning.of(Period.INFO_PERIOD);
+      if (applies(primary, node)
+          && !node.guardPoll().inFlight()
+          && node.link.canSend(1)
+          && (readAt == Times.NEVER || deadline.due(ctx.now, readAt + period))) {
+        node.guardRequested(ctx.now);
+        node.link.send(ctx, new Request.ReadGuard(), primary.settings.renamedCommands());
+      }
     }
-    if (node.guardPoll().readAt() == Times.NEVER
-        || deadline.due(ctx.now, node.guardPoll().readAt() + PERIOD_MILLIS)) {
-      node.guardRequested(ctx.now);
-      node.link.send(ctx, new Request.ReadGuard(), primary.settings.renamedCommands());
-    }
+  }
+
+  /** A bundled replica confirms writes of a lossless group only if it has sync-replicas itself. */
+  private static boolean applies(WatchedPrimary primary, DataNode node) {
+    return primary.settings.enforcedGuard().isOn()
+        && primary.isIdle()
+        && (node == primary.node()
+            ? node.role().reported() == Role.PRIMARY
+            : primary.settings.isLossless()
+                && node.info().report().isPresent()
+                && !primary.hasLostToAnother(node));
   }
 
   /** The primary said what its settings are. */
   public static void read(Context ctx, WatchedPrimary primary, DataNode node, Guard found) {
     Guard wanted = primary.settings.enforcedGuard();
-    boolean still = node == primary.node() && primary.isIdle();
-    if (!still || !wanted.isOn() || wanted.isMetBy(found) || ctx.tilt.isActive()) {
+    if (!applies(primary, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
       return;
     }
     if (node.guardPoll().fixedAt() != Times.NEVER
@@ -61,8 +72,9 @@ public final class GuardKeeper {
             + wanted.maxLagSeconds()
             + (wanted.isSynchronous()
                 ? " sync-replicas " + found.syncReplicas() + " -> " + wanted.syncReplicas()
-                : "");
-    ctx.announce(Notices.primary(Level.WARNING, "+guard-fix", primary, change));
+                : "")
+            + (wanted.syncReads() && !found.syncReads() ? " sync-reads no -> yes" : "");
+    ctx.announce(Notices.node(Level.WARNING, "+guard-fix", primary, node, change));
   }
 
   /** The primary reported how many of its replicas keep up. */

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.ViewUpkeep;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Link;
@@ -124,6 +125,9 @@ public final class Heartbeats {
     if (primary.drain() instanceof WriteDrain.CatchingUp) {
       return INFO_PROMOTING_MILLIS; // Writes wait meanwhile.
     }
+    if (primary.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
+      return INFO_PROMOTING_MILLIS;
+    }
     if (node == primary.node()) {
       boolean wasToldNow =
           primary.quietUntil != Times.NEVER && ctx.now < primary.quietUntil + UNHEARD_MILLIS;
@@ -133,9 +137,6 @@ public final class Heartbeats {
       boolean urgent =
           primary.settings.enforcedGuard().isOn() || node.role().reported() == Role.REPLICA;
       return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;
-    }
-    if (primary.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
-      return INFO_PROMOTING_MILLIS;
     }
     if (node.task().reconfiguration().isUnderWay() || node.pausedUntil() > ctx.now) {
       return INFO_RECONFIGURING_MILLIS;
@@ -148,6 +149,7 @@ public final class Heartbeats {
             || !primary.isIdle()
             || node.info().linkDownMillis() != 0
             || !node.recovery.isOver()
+            || ViewUpkeep.isAwaited(node)
             || (node.info().receivedAt() != Times.NEVER && !node.info().replicationUp())
             || node.role().reported() == Role.PRIMARY;
     return urgent ? Math.min(usual, INFO_URGENT_MILLIS) : usual;

@@ -6,13 +6,13 @@ import io.sentinelha.core.engine.Hello;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.model.WriteDrain;
-import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
@@ -86,8 +86,7 @@ public final class HelloHandler {
     }
     if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {
       Endpoint to = primary.known(hello.primary());
-      if (!mayBeSuperseded(primary, peerState, config)
-          && (primary.has(to) || ctx.isClear(to.host(), primary.name))) {
+      if (primary.has(to) || ctx.isClear(to.host(), primary.name)) {
         follow(primary, peerState.peer, to, config);
       }
     }
@@ -97,23 +96,6 @@ public final class HelloHandler {
     } else {
       primary.viewChanged();
     }
-  }
-
-  /**
-   * Whether a lossless group must ignore a configuration because this supervisor has voted in a
-   * later epoch. The winner of that epoch may keep the old master, and so discard every write that
-   * is acknowledged under the older configuration. If a majority has adopted it without this
-   * supervisor, it is committed and the later election has failed.
-   */
-  private boolean mayBeSuperseded(WatchedPrimary primary, PeerState sender, Epoch config) {
-    if (!primary.settings.isLossless() || !primary.votes.epoch().isAfter(config)) {
-      return false;
-    }
-    long adopters =
-        primary.peerStates().stream()
-            .filter(o -> ctx.isVoter(o.peer.runId) && (o == sender || o.configEpoch.equals(config)))
-            .count();
-    return adopters < Ballot.majority(primary.voters());
   }
 
   /** Finds the sender among those that watch the primary, or makes its acquaintance. */
@@ -188,6 +170,11 @@ public final class HelloHandler {
     boolean outdated =
         primary.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
+      if (primary.isIdle() && !primary.votes.epoch().isAfter(config)) { // The election is over.
+        primary.observer.aborted("the master stays, in a newer epoch");
+        primary.candidacy.crisisOver();
+        primary.nodes().forEach(DataNode::wantInfo);
+      }
       return;
     }
     Endpoint told = primary.address();

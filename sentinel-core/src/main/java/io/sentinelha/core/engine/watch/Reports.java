@@ -7,9 +7,9 @@ import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.Affirmation;
 import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.Repointing;
+import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.AwaitingPromotion;
 import io.sentinelha.core.engine.model.Failover.Reconfiguring;
@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.view.Member;
 import java.util.Map;
 import java.util.Optional;
 
@@ -55,6 +56,10 @@ public final class Reports {
     if (node == primary.node()) {
       GuardKeeper.reported(ctx, primary);
     }
+    if (ServerViews.isManaged(primary)
+        && (primary.isDown() || ServerViews.ledBy(primary.node()).isEmpty())) {
+      takeMembers(ctx, primary);
+    }
     if (!ctx.tilt.isActive()) {
       act(ctx, primary, node);
     }
@@ -84,13 +89,25 @@ public final class Reports {
     primary.forgetDoubles(places);
     for (Endpoint said : info.replicas()) {
       Endpoint there = places.getOrDefault(ctx.names.place(said), said);
-      Endpoint address = ctx.names.mayMean(said, there) ? there : said;
-      if (!primary.has(address) && ctx.isClear(address.host(), primary.name)) {
-        primary.addReplica(address);
-        primary
-            .replica(address)
-            .ifPresent(added -> ctx.announce(Notices.node(Level.NOTICE, "+slave", primary, added)));
-      }
+      addReplica(ctx, primary, ctx.names.mayMean(said, there) ? there : said);
+    }
+  }
+
+  /** A view change needs the members that this supervisor has never seen attached, too. */
+  private static void takeMembers(Context ctx, WatchedPrimary primary) {
+    for (Member member : ServerViews.members(primary)) {
+      Endpoint.parse(member.address())
+          .map(primary::known)
+          .ifPresent(address -> addReplica(ctx, primary, address));
+    }
+  }
+
+  private static void addReplica(Context ctx, WatchedPrimary primary, Endpoint address) {
+    if (!primary.has(address) && ctx.isClear(address.host(), primary.name)) {
+      primary.addReplica(address);
+      primary
+          .replica(address)
+          .ifPresent(added -> ctx.announce(Notices.node(Level.NOTICE, "+slave", primary, added)));
     }
   }
 
@@ -134,17 +151,19 @@ public final class Reports {
   }
 
   private static void act(Context ctx, WatchedPrimary primary, DataNode node) {
+    if (primary.failover() instanceof AwaitingPromotion a && a.chosen() == node) {
+      Promotion.reported(ctx, primary, a);
+      return;
+    }
+    if (ServerViews.isManaged(primary) && !(primary.failover() instanceof Reconfiguring)) {
+      return; // ViewUpkeep corrects the roles.
+    }
     if (node == primary.node()) {
       StaleMasterPause.lower(ctx, primary, node);
       return;
     }
     if (node.role().reported() == Role.PRIMARY) {
-      if (primary.failover() instanceof AwaitingPromotion a && a.chosen() == node) {
-        if (!node.isReportOutdated()) { // It may have been a primary before it was chosen.
-          Promotion.confirmed(ctx, primary, a);
-        }
-      } else if (primary.nodes().stream().noneMatch(node::isAliasOf)
-          && !primary.hasLostToAnother(node)) {
+      if (primary.nodes().stream().noneMatch(node::isAliasOf) && !primary.hasLostToAnother(node)) {
         StaleMasterPause.raise(ctx, primary, node);
         demote(ctx, primary, node);
       }
@@ -168,8 +187,6 @@ public final class Reports {
             && !node.task().beingPromoted()
             && looksSane(ctx, primary)
             && !expectsSwitch(ctx, primary)
-            && Affirmation.isConfirmedSince(
-                ctx, primary, node.role().since() + PROMOTION_WOULD_BE_KNOWN_MILLIS)
             && (stable || cameBackOutdated(primary, node))
             && isMyTurn(ctx, primary, node);
     if (mayMend && node.link.canSend(1)) {
@@ -209,7 +226,7 @@ public final class Reports {
       return;
     }
     long usualWait = primary.settings.failoverTimeoutMillis();
-    long fencedIn = node.cutOff.reported();
+    long fencedIn = node.info().fencedIn();
     boolean isLeftOver = fencedIn != 0 && fencedIn < primary.configEpoch.value();
     long wait = primary.isAbandoned() || isLeftOver ? Math.min(usualWait, TURN_MILLIS) : usualWait;
     boolean isOld = node.noDownFor(ctx.now, wait) && ctx.now - node.role().followsSince() > wait;
@@ -223,7 +240,6 @@ public final class Reports {
   private static boolean mayMend(Context ctx, WatchedPrimary primary, DataNode node) {
     return primary.isIdle()
         && looksSane(ctx, primary)
-        && Affirmation.isConfirmedSince(ctx, primary, node.role().followsSince())
         && isMyTurn(ctx, primary, node)
         && node.link.canSend(1);
   }

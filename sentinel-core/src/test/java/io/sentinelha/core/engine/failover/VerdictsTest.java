@@ -135,7 +135,9 @@ final class VerdictsTest {
             primaryGone,
             Long.MAX_VALUE,
             Set.of(),
-            offsetFirst);
+            offsetFirst,
+            false,
+            Set.of());
     return ReplicaSelection.choose(replicas, selection).verdicts();
   }
 

@@ -1,5 +1,9 @@
 package io.sentinelha.core.sim.check;
 
+import io.sentinelha.quorum.view.Term;
+import java.util.Map;
+import java.util.HashMap;
+import io.sentinelha.core.sim.Violation;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.sim.DataServer;
@@ -47,9 +51,6 @@ public final class Ledger implements Observer {
 
   private record Configuration(String group, long epoch, Endpoint address) {}
 
-  /** For so long a primary that was started listens to its replicas before it confirms writes. */
-  private static final long LISTENING_MILLIS = 2_500;
-
   private final Set<Configuration> configurations = new HashSet<>();
   private final World world;
   private DataServer[] takers = new DataServer[256];
@@ -57,12 +58,8 @@ public final class Ledger implements Observer {
   private boolean[] known = new boolean[256];
   private final List<Turn> turns = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
-  private final BitSet missedByNoReplica = new BitSet();
-
-  /** Primaries that go on from a file of which nobody told them that it is old. */
-  private final Set<DataServer> unwarned = new HashSet<>();
-
-  private int acknowledged;
+  private final Map<String, Term> latestTerms = new HashMap<>();
+private int acknowledged;
 
   public Ledger(World world) {
     this.world = world;
@@ -76,9 +73,6 @@ public final class Ledger implements Observer {
       takenAt = Arrays.copyOf(takenAt, size);
       known = Arrays.copyOf(known, size);
     }
-    if (unwarned.contains(by)) {
-      missedByNoReplica.set(write);
-    }
     takers[write] = by;
     takenAt[write] = world.scheduler.now();
   }
@@ -91,7 +85,7 @@ public final class Ledger implements Observer {
 
   @Override
   public void promoted(DataServer node) {
-    unwarned.remove(node);
+    
     add(node, node.strays());
   }
 
@@ -113,39 +107,24 @@ public final class Ledger implements Observer {
   @Override
   public void replaced(DataServer node, Dataset before, Discard why) {
     losses.add(new Loss(node, node.isPrimary(), world.scheduler.now(), why, writesOf(before)));
-    if (why == Discard.OLD_FILE && node.isPrimary()) {
-      BitSet missing = writesOf(before);
-      missing.andNot(writesOf(node.data()));
-      for (long millis = 0; millis <= LISTENING_MILLIS; millis += LISTENING_MILLIS / 5) {
-        world.scheduler.in(millis, () -> noteWhoCanTell(node, missing));
-      }
     }
-  }
 
-  private void noteWhoCanTell(DataServer primary, BitSet missing) {
-    BitSet untold = (BitSet) missing.clone();
-    for (DataServer replica : world.dataOf(primary.group)) {
-      boolean isCut =
-          world.network.isCut(replica, primary) || world.network.isCut(primary, replica);
-      if (replica.follows().equals(Optional.of(primary.address)) && replica.isRunning() && !isCut) {
-        untold.andNot(writesOf(replica.data()));
-      }
-    }
-    if (primary.isPrimary() && !untold.isEmpty()) {
-      missedByNoReplica.or(untold);
-      unwarned.add(primary);
-    }
-  }
+/** G1 at the moment at which it matters: a new master has every acknowledged write. */
+@Override
+public void leads(DataServer node, Term term) {
+if (!term.isAfter(latestTerms.getOrDefault(node.group, Term.NONE))) {
+return; // A late LEAD of a term that has been superseded; it can confirm nothing.
+}
+latestTerms.put(node.group, term);
+BitSet held = writesOf(node.data());
+for (int write = 1; write < known.length; write++) {
+if (known[write] && !held.get(write) && takers[write].group.equals(node.group)) {
+throw new Violation(world, "a new master has every acknowledged write", node.describe() + " lacks " + write);
+}
+}
+}
 
-  /**
-   * Whether a primary came back with an old file and no replica could tell it so: either what the
-   * file lacks is lost then, or what is written after it.
-   */
-  boolean isMissedByNoReplica(Lost lost) {
-    return missedByNoReplica.get(lost.write());
-  }
-
-  private BitSet writesOf(Dataset data) {
+private BitSet writesOf(Dataset data) {
     BitSet writes = new BitSet(world.writes() + 1);
     data.mark(writes);
     return writes;

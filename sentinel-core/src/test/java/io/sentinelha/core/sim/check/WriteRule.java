@@ -21,16 +21,13 @@ public interface WriteRule {
    */
   void check(World world, Ledger ledger);
 
-  /**
-   * Replicas had every write before a client heard that it was taken. The promise ends where a
-   * primary comes back with an old file while no replica that has the rest can reach it.
-   */
-  private static void whatIsPromisedIsKept(World world, Ledger ledger) {
+  /** Replicas had every write before a client heard that it was taken. */
+private static void whatIsPromisedIsKept(World world, Ledger ledger) {
     if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {
       return;
     }
     for (Ledger.Lost lost : ledger.close()) {
-      if (lost.takenBy().guard().isSynchronous() && !ledger.isMissedByNoReplica(lost)) {
+      if (lost.takenBy().guard().isSynchronous() ) {
         throw new Violation(world, "a lossless group loses no acknowledged write", lost.toString());
       }
     }

@@ -5,12 +5,13 @@ import io.sentinelha.core.sim.DataServer;
 import io.sentinelha.core.sim.DataServer.Start;
 import io.sentinelha.core.sim.Observer;
 import io.sentinelha.core.sim.World;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * One primary of a lossless group loses its disk: the first one, or one that has just been promoted
- * in its place. Every write that it acknowledged is on another server, too.
+ * One server of a lossless group loses its disk, or reboots with an old file: the master, one that
+ * has just been promoted, or any. Every write that it acknowledged is on another server, too.
  */
 final class Amnesia implements Observer {
 
@@ -36,6 +37,13 @@ final class Amnesia implements Observer {
   private void begin() {
     Optional<DataServer> primary =
         world.servers().stream().filter(s -> s.isPrimary() && s.isRunning()).findFirst();
+    if (random.nextInt(4) == 0) {
+      List<DataServer> running = world.servers().stream().filter(DataServer::isRunning).toList();
+      if (!running.isEmpty()) {
+        loseData(running.get(random.nextInt(running.size())));
+      }
+      return;
+    }
     awaitsSuccessor = random.nextInt(3) > 0;
     if (awaitsSuccessor) {
       primary.ifPresent(node -> kill(node, Start.DATA, 2_000 + random.nextLong(15_000)));
@@ -54,8 +62,12 @@ final class Amnesia implements Observer {
 
   private void strike(DataServer node) {
     if (node.isPrimary() && node.isRunning()) {
-      kill(node, random.nextInt(3) == 0 ? Start.OLD : Start.EMPTY, some());
+      loseData(node);
     }
+  }
+
+  private void loseData(DataServer node) {
+    kill(node, random.nextInt(3) == 0 ? Start.OLD : Start.EMPTY, some());
   }
 
   private void kill(DataServer node, Start with, long millis) {

@@ -95,18 +95,23 @@ public record Plan(
   private static final int SEEDS_PER_PROMISE = 5;
 
   /**
-   * In so many worlds, one makes that promise and has a primary that loses its disk amid all that.
+   * In so many worlds, one makes that promise and has a server that loses its data amid all that.
    * Every replica may be promoted there.
    */
-  private static final int SEEDS_PER_LOST_DISK = 5 * SEEDS_PER_PROMISE;
+  private static final int SEEDS_PER_LOST_DISK = 3 * SEEDS_PER_PROMISE;
 
   /** Whether the world of a seed makes that promise. */
   public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_PROMISE == 2;
   }
 
+  /** The n-th seed whose world makes that promise. */
+  public static long losslessSeed(long n) {
+    return n % (Long.MAX_VALUE / SEEDS_PER_PROMISE) * SEEDS_PER_PROMISE + 2;
+  }
+
   private static boolean losesADisk(long seed) {
-    return seed % SEEDS_PER_LOST_DISK == 22;
+    return seed % SEEDS_PER_LOST_DISK == 2;
   }
 
   private static int pick(SplittableRandom random, int... among) {

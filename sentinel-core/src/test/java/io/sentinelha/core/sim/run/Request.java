@@ -13,6 +13,7 @@ import java.util.Queue;
  */
 record Request(
     boolean help,
+    boolean lossless,
     long from,
     long seeds,
     long randomSeconds,
@@ -30,6 +31,7 @@ record Request(
         --random-for SECONDS  after them, worlds of fresh random seeds
         --seed S              one world, with its transcript
         --json FILE           the summary goes there as well
+        --lossless            only worlds with write-safety lossless; a third of them lose a disk
         --threads N           default: one for each core
         --mutations           alone: the table of deliberate faults and the seeds that find them
         --help                this text
@@ -47,6 +49,7 @@ record Request(
    */
   static Request read(List<String> args) {
     boolean help = false;
+    boolean lossless = false;
     long from = 1;
     Optional<Long> seeds = Optional.empty();
     long randomSeconds = 0;
@@ -59,6 +62,7 @@ record Request(
       switch (option) {
         case "-h", "--help" -> help = true;
         case "--seeds" -> seeds = Optional.of(positive(option, left, Long.MAX_VALUE));
+        case "--lossless" -> lossless = true;
         case "--from" -> from = number(option, value(option, left));
         case "--random-for" -> randomSeconds = positive(option, left, Integer.MAX_VALUE);
         case "--seed" -> only = Optional.of(number(option, value(option, left)));
@@ -70,7 +74,7 @@ record Request(
       }
     }
     long count = seeds.orElse(randomSeconds > 0 ? 0L : DEFAULT_SEEDS);
-    return new Request(help, from, count, randomSeconds, only, json, threads);
+    return new Request(help, lossless, from, count, randomSeconds, only, json, threads);
   }
 
   private static String value(String option, Queue<String> left) {

@@ -73,7 +73,11 @@ public final class Simulation {
     if (request.only().isPresent()) {
       return one(told.apply(request.only().get()), out);
     }
-    Simulation simulation = new Simulation(request.threads(), worlds, err);
+    Simulation simulation =
+        new Simulation(
+            request.threads(),
+            request.lossless() ? n -> worlds.apply(Plan.losslessSeed(n)) : worlds,
+            err);
     simulation.inARow(request.from(), request.seeds());
     simulation.atRandom(request.randomSeconds());
     return simulation.report(request.json(), out);

@@ -1,0 +1,214 @@
+package io.sentinelha.core.engine.failover;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewChange;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The state of a group in the lossless failover protocol, as its servers last reported it. */
+public final class ServerViews {
+
+  /** How a failover stops the old master from confirming writes. */
+  public enum Mode {
+    /** It does not: the group is not lossless, or has a redis-server or Valkey. */
+    NONE,
+    /** By REPLICATION FENCE, because some servers are of a release without promises. */
+    FENCES,
+    PROMISES
+  }
+
+  private ServerViews() {}
+
+  public static Mode mode(WatchedPrimary primary) {
+    if (!primary.settings.isLossless()) {
+      return hasPromised(primary.node()) ? Mode.PROMISES : Mode.NONE;
+    }
+    if (isManaged(primary)) {
+      return Mode.PROMISES;
+    }
+    List<Optional<Report>> reports =
+        primary.nodes().stream()
+            .filter(node -> node.info().receivedAt() != Times.NEVER && !node.info().isLoading())
+            .map(node -> node.info().report())
+            .toList();
+    if (reports.isEmpty() || reports.contains(Optional.<Report>empty())) {
+      return Mode.NONE;
+    }
+    boolean allPromise = reports.stream().noneMatch(r -> r.orElseThrow().id().isEmpty());
+    return allPromise ? Mode.PROMISES : Mode.FENCES;
+  }
+
+  /** Whether the servers follow the protocol, so that only a view change makes a master. */
+  public static boolean isManaged(WatchedPrimary primary) {
+    return hasPromised(primary.node())
+        || (primary.settings.isLossless()
+            && primary.replicas().stream().anyMatch(ServerViews::hasPromised));
+  }
+
+  private static boolean hasPromised(DataNode node) {
+    return !promised(node).equals(Term.NONE);
+  }
+
+  public static Term promised(DataNode node) {
+    return node.info().report().map(Report::promised).orElse(Term.NONE);
+  }
+
+  static Rank rank(DataNode node) {
+    return node.info().report().map(Report::rank).orElse(Rank.NONE);
+  }
+
+  private static Optional<View> view(DataNode node) {
+    return node.info().report().flatMap(Report::view);
+  }
+
+  /**
+   * The view that a node leads, unless a reachable server of its group has promised a later one.
+   */
+  public static Optional<View> ledBy(DataNode node) {
+    return node.info()
+        .report()
+        .filter(Report::leading)
+        .flatMap(Report::view)
+        .filter(
+            led ->
+                reachable(node.primary).stream().noneMatch(n -> promised(n).isAfter(led.term())));
+  }
+
+  /** The group's servers: without second addresses of one server, and servers of other groups. */
+  public static List<DataNode> servers(WatchedPrimary primary) {
+    List<DataNode> nodes = primary.nodes();
+    long era = view(primary.node()).map(View::era).orElseGet(() -> commonestEra(nodes));
+    return nodes.stream()
+        .filter(node -> view(node).filter(own -> own.era() != era).isEmpty())
+        .filter(node -> nodes.subList(0, nodes.indexOf(node)).stream().noneMatch(node::isAliasOf))
+        .filter(
+            node ->
+                node == primary.node() || view(node).isPresent() || !primary.hasLostToAnother(node))
+        .toList();
+  }
+
+  private static long commonestEra(List<DataNode> nodes) {
+    return nodes.stream()
+        .flatMap(node -> view(node).stream())
+        .collect(groupingBy(View::era, LinkedHashMap::new, counting()))
+        .entrySet()
+        .stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .orElse(0L);
+  }
+
+  /** Those that answer, even if they count as down, as a master that restarted empty does. */
+  static List<DataNode> reachable(WatchedPrimary primary) {
+    return servers(primary).stream().filter(ServerViews::isReachable).toList();
+  }
+
+  static boolean isReachable(DataNode node) {
+    return node.link.isOpen() && !(node.isDown() && node.link.isSilent());
+  }
+
+  /** The members of the views that the servers have reported. */
+  public static List<Member> members(WatchedPrimary primary) {
+    return servers(primary).stream()
+        .flatMap(node -> view(node).stream())
+        .sorted(Comparator.comparing(View::term).thenComparing(View::version).reversed())
+        .flatMap(view -> view.sets().stream())
+        .flatMap(set -> set.members().stream())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The node as a member. Its address is spelled as in the views, where it may have another name.
+   */
+  static Member asMember(DataNode node, List<Member> known) {
+    String own = node.address.toString();
+    List<String> addresses = known.stream().map(Member::address).toList();
+    String address =
+        addresses.contains(own)
+            ? own
+            : addresses.stream()
+                .filter(
+                    text ->
+                        Endpoint.parse(text)
+                            .map(node.primary::known)
+                            .equals(Optional.of(node.address)))
+                .findFirst()
+                .orElse(own);
+    String id = node.info().report().map(Report::id).orElse("");
+    return new Member(
+        id.isEmpty() ? "unknown" + Integer.toHexString(address.hashCode()) : id, address);
+  }
+
+  /**
+   * The view change of a term.
+   *
+   * @param known see {@link ViewChange#ViewChange}
+   * @param hasPromised which servers count as having promised
+   */
+  static ViewChange viewChange(
+      WatchedPrimary primary, Term term, List<Member> known, Predicate<DataNode> hasPromised) {
+    List<DataNode> servers = servers(primary);
+    Map<String, Report> promises = new LinkedHashMap<>();
+    servers.stream()
+        .filter(hasPromised)
+        .forEach(node -> promises.put(asMember(node, known).address(), promise(node, term, known)));
+    // A master with a rank has confirmed all writes so far: absent servers can be added later.
+    boolean withMaster =
+        hasPromised.test(primary.node()) && !rank(primary.node()).equals(Rank.NONE);
+    boolean isFirstView = mode(primary) == Mode.PROMISES && withMaster && known.isEmpty();
+    Stream<Member> initial =
+        known.isEmpty()
+            ? servers.stream().filter(n -> !isFirstView || !n.isDown()).map(n -> asMember(n, known))
+            : known.stream();
+    int k = Math.max(1, primary.settings.enforcedGuard().syncReplicas());
+    return new ViewChange(term, promises, new ReplicaSet(k, initial.toList()), Set.copyOf(known));
+  }
+
+  /**
+   * A node's last report as a promise. Before its first promise a server is a witness if it has a
+   * rank, or if it has data and is of a release without ranks.
+   */
+  static Report promise(DataNode node, Term term, List<Member> known) {
+    Report last = node.info().report().orElseThrow();
+    boolean witness =
+        hasPromised(node)
+            ? last.witness()
+            : !last.rank().equals(Rank.NONE)
+                || (node.info().keys().orElse(0) > 0
+                    && node.primary.nodes().stream().allMatch(n -> rank(n).equals(Rank.NONE)));
+    return new Report(
+        asMember(node, known).id(),
+        term,
+        last.view(),
+        last.rank(),
+        last.position(),
+        witness,
+        false);
+  }
+
+  /** Whether a view change would find a quorum among the servers that answer now. */
+  static boolean hasQuorum(WatchedPrimary primary) {
+    Predicate<DataNode> answers =
+        node -> isReachable(node) && node.info().report().isPresent() && !node.info().isLoading();
+    return viewChange(primary, Term.NONE, members(primary), answers).setWithoutQuorum().isEmpty();
+  }
+}

@@ -1,0 +1,197 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.Notice.Level;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.ServerViews.Mode;
+import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.quorum.Ballot;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.View;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a lossless group writable between failovers: starts a view change when the master leads no
+ * term, reattaches servers, and adds replicas to the replica set. The servers refuse what comes too
+ * late, so the waits here only avoid duplicate work.
+ */
+public final class ViewUpkeep {
+
+  /** How long a wrong state may be the work of a leader that is about to correct it. */
+  private static final long GRACE_MILLIS = 200;
+
+  private static final long FRESH_MILLIS = 100;
+  private static final long REPEAT_MILLIS = 500;
+
+  private ViewUpkeep() {}
+
+  public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
+    Mode mode = ServerViews.mode(primary);
+    if (mode == Mode.NONE || !primary.isIdle()) {
+      return;
+    }
+    if (primary.nodes().stream().allMatch(ViewUpkeep::isInPlace) && !primary.isDown()) {
+      primary.candidacy.standDown();
+      primary.replicas().forEach(replica -> replica.roleRetry.over());
+      return;
+    }
+    List<DataNode> reachable = ServerViews.reachable(primary);
+    learnEpoch(ctx, primary, reachable);
+    if (primary.isDown()) {
+      return;
+    }
+    Optional<View> led = ServerViews.ledBy(primary.node());
+    long epoch = Math.max(primary.configEpoch.value(), led.map(v -> v.term().epoch()).orElse(0L));
+    boolean needsViewChange =
+        reachable.stream().anyMatch(node -> node.info().fencedIn() > epoch)
+            || (ServerViews.isManaged(primary)
+                ? led.isEmpty()
+                : mode == Mode.PROMISES && isReadyForFirstView(primary, reachable));
+    if (needsViewChange) {
+      reelect(ctx, primary, reachable, deadline);
+      return;
+    }
+    primary.candidacy.standDown();
+    for (DataNode node : reachable) {
+      if (node.info().fencedIn() != 0 && node.followsPrimary() && isDue(ctx, node)) {
+        send(ctx, node, new Request.FenceReplica(epoch, false));
+      }
+      if (led.isPresent()) {
+        reattach(ctx, node, deadline);
+        admit(ctx, node, led.get());
+      }
+    }
+  }
+
+  /** Supervisors that lost their state must not start below the epochs that servers have seen. */
+  private static void learnEpoch(Context ctx, WatchedPrimary primary, List<DataNode> reachable) {
+    for (DataNode node : reachable) {
+      long ranked = Math.max(ServerViews.rank(node).term().epoch(), node.info().fencedIn());
+      long epoch = Math.max(ServerViews.promised(node).epoch(), ranked);
+      if (epoch > ctx.currentEpoch.value() && ctx.currentEpoch.believes(epoch)) {
+        ctx.durability.whenSafe(ctx.durability.change(), List.of(primary.adopt(new Epoch(epoch))));
+      }
+    }
+  }
+
+  /** The master confirms writes without a view, and all servers that answer are in its term. */
+  private static boolean isReadyForFirstView(WatchedPrimary primary, List<DataNode> reachable) {
+    Rank start = ServerViews.rank(primary.node()).at(0);
+    return !start.equals(Rank.NONE)
+        && primary.node().role().reported() == Role.PRIMARY
+        && reachable.size() > primary.settings.enforcedGuard().syncReplicas()
+        && reachable.stream().allMatch(node -> ServerViews.rank(node).at(0).equals(start));
+  }
+
+  private static void reelect(
+      Context ctx, WatchedPrimary primary, List<DataNode> reachable, NextDeadline deadline) {
+    DataNode master = primary.node();
+    long voters =
+        1 + primary.peerStates().stream().filter(p -> !p.isDown() && p.peer.link.isOpen()).count();
+    boolean mayBeReplaced =
+        reachable.stream()
+            .anyMatch(n -> ServerViews.rank(n).compareTo(ServerViews.rank(master)) > 0);
+    if (voters < Math.max(Ballot.majority(primary.voters()), primary.settings.quorum())
+        || !ServerViews.hasQuorum(primary)
+        || (mayBeReplaced && FailoverInhibitors.of(ctx, primary).isPresent())) {
+      primary.candidacy.blocked();
+    } else if (ctx.mayLead() && Election.isTime(ctx, primary, GRACE_MILLIS, deadline)) {
+      if (master.hasInfoSince(ctx.now, FRESH_MILLIS)) {
+        Affirmation.stand(ctx, primary);
+      } else {
+        master.wantInfo(); // A leader may have finished since its last report.
+      }
+    }
+  }
+
+  /** Points a server at the master, which is known to lead the latest term. */
+  private static void reattach(Context ctx, DataNode node, NextDeadline deadline) {
+    WatchedPrimary primary = node.primary;
+    boolean isReplica = node.role().reported() == Role.REPLICA;
+    if (node == primary.node() || (isReplica && node.followsPrimary())) {
+      node.roleRetry.over();
+      return;
+    }
+    long before =
+        primary.peerStates().stream()
+            .filter(p -> !p.isDown() && p.peer.runId.compareTo(ctx.myId) < 0)
+            .count();
+    long from = node.roleRetry.neededSince(ctx.now) + (1 + before) * GRACE_MILLIS;
+    if (!deadline.due(ctx.now, from) || !node.roleRetry.isDue(ctx.now) || node.info().isLoading()) {
+      return;
+    }
+    if (node.info().receivedAt() < from) {
+      node.wantInfo();
+    } else if (node.link.canSend(1)) {
+      Repointing.point(ctx, primary, node, primary.node().address);
+      node.roleRetry.told(ctx.now);
+      String event = isReplica ? "+fix-slave-config" : "+convert-to-slave";
+      ctx.announce(Notices.node(Level.NOTICE, event, primary, node));
+    }
+  }
+
+  /** Has the master add a server that has caught up, or note its new address. */
+  private static void admit(Context ctx, DataNode node, View led) {
+    DataNode master = node.primary.node();
+    List<Member> members = led.newestSet().members();
+    boolean hasCaughtUp =
+        node.info()
+                .report()
+                .flatMap(Report::view)
+                .filter(v -> v.term().equals(led.term()))
+                .isPresent()
+            && (node == master || node.info().replicationUp());
+    Member member = ServerViews.asMember(node, members);
+    if (hasCaughtUp && !members.contains(member) && isDue(ctx, master)) {
+      send(ctx, master, new Request.AddMember(member));
+    }
+  }
+
+  private static boolean isDue(Context ctx, DataNode node) {
+    return node.link.canSend(2) && ctx.now >= node.task().askedAt() + REPEAT_MILLIS;
+  }
+
+  private static void send(Context ctx, DataNode node, Request request) {
+    node.asked(ctx.now);
+    node.link.send(ctx, request, node.primary.settings.renamedCommands());
+    node.askInfoNow(ctx, node.primary.settings);
+  }
+
+  /** Whether a server is a member in the term that the master leads, and is attached to it. */
+  private static boolean isInPlace(DataNode node) {
+    DataNode master = node.primary.node();
+    Report leader = master.info().report().filter(Report::leading).orElse(null);
+    Report own = node.info().report().orElse(null);
+    return leader != null
+        && own != null
+        && own.promised().equals(leader.promised())
+        && node.info().fencedIn() == 0
+        && (node == master
+            || (node.role().reported() == Role.REPLICA
+                && node.followsPrimary()
+                && master.info().attached().contains(node.address)))
+        && leader
+            .view()
+            .filter(
+                view ->
+                    view.newestSet()
+                        .members()
+                        .contains(new Member(own.id(), node.address.toString())))
+            .isPresent();
+  }
+
+  /** Whether a replica's INFO is needed often, because it does not confirm writes yet. */
+  public static boolean isAwaited(DataNode replica) {
+    return replica.primary.settings.isLossless()
+        && replica.info().report().isPresent()
+        && !isInPlace(replica);
+  }
+}
