@@ -40,6 +40,9 @@ public final class Lineage implements Observer {
 
   private void selected(Supervisor leader, String group, DataServer chosen) {
     PrimaryView primary = leader.primary(group);
+    if (primary.settings().isLossless()) {
+      return; // Ranks decide there, and Ledger checks the new master's actual data, not its IDs.
+    }
     if (world.server(primary.node().address()).filter(DataServer::lacksData).isPresent()) {
       return; // What it says of itself is not what its replicas are compared with.
     }
@@ -55,23 +58,14 @@ public final class Lineage implements Observer {
             .isPresent()) {
       return; // It differs only from what the primary came back with.
     }
-    boolean hasLostData = world.dataOf(group).stream().anyMatch(DataServer::hasEverLostData);
-    if (primary.settings().isLossless()
-        && (hasLostData || (foreign && hasItsBeginning(lost, report)))) {
-      return; // It may be the former primary; that no write is lost has a check of its own.
-    }
     if (neverSynced && foreign && !sharesNewStream(leader, primary, lost, report)) {
       throw new Violation(
           world,
           "foreign data that was never synchronised is not promoted",
           leader + " chose " + chosen);
     }
-    boolean isExact = primary.settings().isLossless(); // Its offset tells, whoever it followed.
-    if (!foreign && (!neverSynced || isExact)) {
+    if (!foreign && !neverSynced) {
       return;
-    }
-    if (isExact && report.role().equals(Optional.of(Role.PRIMARY))) {
-      return; // An earlier leader promoted it; that no write is lost has a check of its own.
     }
     if (followsOn(primary, lost, report)) {
       return; // The primary began a new stream that it has not reported here, and this one has it.
@@ -100,12 +94,6 @@ public final class Lineage implements Observer {
                 + ")");
       }
     }
-  }
-
-  private static boolean hasItsBeginning(Optional<History> lost, NodeInfo node) {
-    return lost.filter(l -> l.forkedAt() > 1)
-        .flatMap(l -> node.history().filter(h -> h.heldOf(l.previousId()) >= l.forkedAt() - 1))
-        .isPresent();
   }
 
   private static boolean followsOn(PrimaryView primary, Optional<History> lost, NodeInfo chosen) {
