@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Hello;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
 import io.sentinelha.core.engine.model.Notices;
@@ -170,7 +171,10 @@ public final class HelloHandler {
     boolean outdated =
         primary.activeFailover().filter(own -> config.isAfter(own.epoch())).isPresent();
     if (!outdated) {
-      if (primary.isIdle() && !primary.votes.epoch().isAfter(config)) { // The election is over.
+      boolean endsViewChange =
+          ServerViews.mode(primary) != ServerViews.Mode.NONE
+              && !primary.votes.epoch().isAfter(config);
+      if (primary.isIdle() && endsViewChange) {
         primary.observer.aborted("the master stays, in a newer epoch");
         primary.candidacy.crisisOver();
         primary.nodes().forEach(DataNode::wantInfo);
