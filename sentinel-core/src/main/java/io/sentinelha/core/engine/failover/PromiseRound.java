@@ -74,11 +74,14 @@ public final class PromiseRound {
     servers.stream().filter(node -> !hasPromised(node)).forEach(this::askForPromise);
     boolean late = deadline.due(ctx.now, stage.since() + Election.leaderTimeout(primary));
     Optional<ReplicaSet> lacking = change.setWithoutQuorum();
-    if (!late && (lacking.isPresent() || servers.stream().anyMatch(this::isAwaited))) {
+    if (!late
+        && servers.stream().anyMatch(lacking.isPresent() ? this::mayYetPromise : this::isAwaited)) {
       return;
     }
     if (lacking.isPresent() && !mayLoseWrites()) {
-      primary.candidacy.timedOut();
+      if (late) {
+        primary.candidacy.timedOut();
+      }
       abort("acknowledged writes may be missing: " + figures(lacking.get()));
       return;
     }
@@ -122,6 +125,10 @@ public final class PromiseRound {
       node.link.send(ctx, request, primary.settings.renamedCommands());
       node.askInfoNow(ctx, primary.settings);
     }
+  }
+
+  private boolean mayYetPromise(DataNode node) {
+    return !hasPromised(node) && (!node.isDown() || ServerViews.isReachable(node));
   }
 
   private boolean isAwaited(DataNode node) {
