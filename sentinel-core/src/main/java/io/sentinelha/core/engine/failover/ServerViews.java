@@ -92,12 +92,16 @@ public final class ServerViews {
                 reachable(node.primary).stream().noneMatch(n -> promised(n).isAfter(led.term())));
   }
 
-  /** The group's servers: without second addresses of one server, and servers of other groups. */
+  /**
+   * The group's servers: without second addresses of one server, servers of other groups, and
+   * servers that have promised an absurd epoch and so can never take part again.
+   */
   public static List<DataNode> servers(WatchedPrimary primary) {
     List<DataNode> nodes = primary.nodes();
     long era = view(primary.node()).map(View::era).orElseGet(() -> commonestEra(nodes));
     return nodes.stream()
         .filter(node -> view(node).filter(own -> own.era() != era).isEmpty())
+        .filter(node -> primary.canOutbid(promised(node).epoch()))
         .filter(node -> nodes.subList(0, nodes.indexOf(node)).stream().noneMatch(node::isAliasOf))
         .filter(
             node ->

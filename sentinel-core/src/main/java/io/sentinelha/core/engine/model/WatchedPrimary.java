@@ -341,6 +341,11 @@ public final class WatchedPrimary extends Schedulable {
     return new Effect.Announce(Notices.epoch(this, epoch));
   }
 
+  /** Whether an election could ever have an epoch above this one. */
+  public boolean canOutbid(long epoch) {
+    return ctx.currentEpoch.believes(epoch);
+  }
+
   /**
    * This supervisor gives its vote, be it to itself.
    *
