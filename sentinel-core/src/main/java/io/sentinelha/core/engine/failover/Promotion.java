@@ -402,7 +402,13 @@ public final class Promotion {
     }
     if (promoted == primary.node()) {
       Affirmation.won(ctx, primary, awaiting);
-      primary.replicas().forEach(replica -> Repointing.resume(ctx, replica, promoted.address));
+      for (DataNode replica : primary.replicas()) {
+        if (replica.info().fencedIn() == awaiting.epoch().value() && !replica.followsPrimary()) {
+          Repointing.point(ctx, primary, replica, promoted.address);
+        } else {
+          Repointing.resume(ctx, replica, promoted.address);
+        }
+      }
       return;
     }
     if (PlannedFailover.hasLapsed(ctx, primary)) {
