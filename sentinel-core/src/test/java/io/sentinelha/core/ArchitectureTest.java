@@ -226,6 +226,7 @@ final class ArchitectureTest {
             CORE + "history..",
             CORE + "discovery..",
             CORE + "membership..",
+            CORE + "recorder..",
             CORE + "status..")
         .should()
         .dependOnClassesThat()

@@ -39,9 +39,25 @@ final class AcknowledgedWrites {
     world.until("the group settles on one master", () -> settledMaster().isPresent(), 60_000);
     DataServer master = settledMaster().orElseThrow();
     writeUntilAcknowledged(master);
-    assertThat(acknowledged.stream().filter(id -> !master.data().contains(id)))
-        .as("acknowledged writes that the master lacks")
-        .isEmpty();
+    assertAllAreOn(master);
+  }
+
+  void assertAllAreOn(DataServer server) {
+    assertThat(missingOn(server)).as("acknowledged writes that %s lacks", server).isEmpty();
+  }
+
+  List<Integer> missingOn(DataServer server) {
+    return acknowledged.stream().filter(id -> !server.data().contains(id)).toList();
+  }
+
+  /** Writes to every server for this long; none may acknowledge. */
+  void assertNoneIsAcknowledgedFor(long millis) {
+    int before = acknowledged.size();
+    for (long left = millis; left > 0; left -= 100) {
+      world.servers().forEach(this::write);
+      world.run(100);
+    }
+    assertThat(acknowledged).as("acknowledged writes").hasSize(before);
   }
 
   private Optional<DataServer> settledMaster() {

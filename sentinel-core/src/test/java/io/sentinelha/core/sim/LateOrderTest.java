@@ -4,32 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.quorum.view.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A fence holds against whoever does not know of its epoch, and against nobody else. */
+/** A promise holds against a command of an earlier epoch that arrives late. */
 final class LateOrderTest {
 
-  private static final PrimarySettings SETTINGS =
-      PrimarySettings.defaults(2)
-          .withDownAfterMillis(1_000)
-          .withFailoverTimeoutMillis(5_000)
-          .withWriteSafety(WriteSafety.LOSSLESS);
-
-  private final World world = World.of(7, 3, 2, SETTINGS);
-  private final DataServer first = world.data(1);
-  private final DataServer second = world.data(2);
-  private final DataServer astray = world.data(3);
-
-  @BeforeEach
-  void oneFollowsTheWrongNode() {
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
-    astray.follow(Optional.of(second.address));
-  }
+  private final LosslessGroup group = LosslessGroup.of(3).start();
+  private final World world = group.world;
+  private final DataServer first = group.server(1);
+  private final DataServer second = group.server(2);
+  private final DataServer astray = group.server(3);
 
   /** Holds up the first order that goes to the replica; returns who gave it. */
   private Member holdUpTheOrder() {
@@ -50,28 +38,30 @@ final class LateOrderTest {
 
   @Test
   void anOrderThatWasHeldUpLetsTheFormerPrimaryConfirmNothing() {
+    Term before = astray.participant.state().promised();
+    astray.follow(Optional.of(second.address));
     Member sender = holdUpTheOrder();
     sender.pause(); // Or it would hang up.
     world.members().forEach(member -> world.network.cut(member, first));
-    world.until("it is fenced", astray.fence::isUp, 10_000);
-    Member leader =
-        world.supervisors().stream()
-            .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
-            .findFirst()
-            .orElseThrow();
-    leader.pause();
+    world.until(
+        "it has promised", () -> astray.participant.state().promised().isAfter(before), 10_000);
+    group.awaitEvent("+elected-leader").pause();
+    astray.follow(Optional.of(second.address)); // Another supervisor may have corrected it.
     int orders = astray.orders;
 
     world.network.mendWay(sender, astray);
     world.until("the order arrives", () -> astray.orders > orders, 1_000);
 
-    assertThat(astray.fence.isUp()).isTrue();
     assertThat(astray.follows()).contains(second.address);
+    group.writes.assertNoneIsAcknowledgedFor(2_000);
+    group.assertRecovers();
   }
 
   @Test
   void aFenceOfAnEpochThatNobodyRemembersIsOutbidAtOnce() {
-    World patient = World.of(7, 3, 2, SETTINGS.withFailoverTimeoutMillis(180_000));
+    PrimarySettings settings = LosslessGroup.SETTINGS.withFailoverTimeoutMillis(180_000);
+    World patient = new LosslessGroup(World.of(7, 3, 2, settings)).world;
+    patient.servers().forEach(server -> server.participant.isOldRelease = true);
     patient.until("everybody knows everybody", patient::isAcquainted, 15_000);
     DataServer fenced = patient.data(3);
     fenced.follow(Optional.of(patient.data(2).address));

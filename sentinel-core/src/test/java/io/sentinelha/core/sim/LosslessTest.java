@@ -1,203 +1,224 @@
 package io.sentinelha.core.sim;
 
-import static io.sentinelha.core.sim.World.PRIMARY;
+import static io.sentinelha.core.sim.LosslessGroup.SETTINGS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.engine.Event;
-import io.sentinelha.core.engine.Notice;
-import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
-import io.sentinelha.core.engine.WriteSafety;
-import java.util.ArrayList;
-import java.util.List;
+import io.sentinelha.quorum.view.Term;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A group that promises to lose no acknowledged write promotes nobody who may lack one. */
+/** A lossless group promotes no server that may lack an acknowledged write. */
 final class LosslessTest {
 
-  private static final PrimarySettings SETTINGS =
-      PrimarySettings.defaults(2)
-          .withDownAfterMillis(1_000)
-          .withFailoverTimeoutMillis(10_000)
-          .withWriteSafety(WriteSafety.LOSSLESS);
-
-  private World world = World.of(7, 3, 2, SETTINGS);
-
-  private void settle() {
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
-    world.run(3_000);
-  }
-
-  private List<String> events() {
-    return world.supervisors().stream()
-        .flatMap(s -> s.notices.stream())
-        .map(Notice::event)
-        .toList();
-  }
-
-  @Test
-  void thePrimaryIsGivenTheSettingsOfTheLevel() {
-    settle();
-
-    assertThat(world.data(1).guard()).isEqualTo(SETTINGS.enforcedGuard());
-    assertThat(world.data(1).guard().syncReplicas()).isEqualTo(1);
-  }
+  private final LosslessGroup group = LosslessGroup.of(3);
+  private final World world = group.world;
+  private final AcknowledgedWrites writes = group.writes;
+  private final DataServer first = group.server(1);
+  private final DataServer second = group.server(2);
+  private final DataServer third = group.server(3);
 
   @Test
   void oneReplicaIsNotEnoughWhileTheOtherMayHaveMore() {
-    settle();
-    world.data(2).powerOff();
-    world.data(1).powerOff();
+    group.start().writeWithout(first, third);
+    second.powerOff();
+    first.powerOff();
     world.run(20_000);
 
-    assertThat(world.data(3).isPrimary()).isFalse();
-    assertThat(events()).contains("-failover-abort-unsafe");
+    assertThat(third.promotions).isZero();
+    assertThat(group.events()).contains("-failover-abort-unsafe");
 
-    world.data(2).restart();
-    world.until(
-        "one took over", () -> world.data(2).isPrimary() || world.data(3).isPrimary(), 60_000);
+    second.restart();
+    group.awaitMaster(second, 5_000);
+    group.assertRecovers();
   }
 
   @Test
-  void anOperatorsOrderIsCarriedOutAllTheSameAndSaysSo() {
-    settle();
-    world.data(2).powerOff();
-    world.data(1).powerOff();
+  void aServerThatIsLoadingDoesNotCountUntilItKnowsWhatItHas() {
+    group.start().writeWithout(first, third);
+    first.kill();
+    second.kill();
+    second.restart();
+    second.loadFor(20_000);
+
+    world.run(19_900);
+    assertThat(world.servers()).allMatch(server -> server.promotions == 0);
+
+    group.awaitMaster(second, 5_000);
+    group.assertRecovers();
+  }
+
+  @Test
+  void anEpochThatAServerHasPromisedIsOutbid() {
+    group.start();
+
+    third.participant.promise(new Term(500, 1));
+
+    world.until("a later term", () -> third.participant.state().promised().epoch() > 500, 15_000);
+    group.assertRecovers();
+    assertThat(world.allName(first)).isTrue();
+  }
+
+  @Test
+  void anAbsurdEpochOfAServerIsNotAdoptedAndBlocksNoViewChange() {
+    group.start();
+
+    third.participant.promise(new Term(999_999_999_999_999_999L, 1));
+    world.run(20_000);
+
+    assertThat(world.supervisors()).allMatch(s -> s.view().currentEpoch().value() < 100);
+    writes.writeUntilAcknowledged(first);
+    assertThat(group.events()).doesNotContain("+affirm-master");
+
+    first.kill();
+    first.restart();
+    group.awaitMaster(first, 5_000);
+    writes.writeUntilAcknowledged(first);
+  }
+
+  @Test
+  void aForcedFailoverWithoutAQuorumWarnsAndIsWritableWithANewReplica() {
+    group.start();
+    second.powerOff();
+    first.powerOff();
     world.run(5_000);
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
 
-    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
-    assertThat(events()).contains("+failover-unsafe");
+    group.forceFailover();
+
+    group.awaitMaster(third, 1_000);
+    assertThat(group.events()).containsOnlyOnce("+failover-unsafe");
+    writes.assertNoneIsAcknowledgedFor(3_000);
+
+    first.restart(DataServer.Start.EMPTY);
+    second.restart(DataServer.Start.EMPTY);
+    group.awaitFullReplicaSet();
+    writes.writeUntilAcknowledged(third);
+    writes.assertAllAreOn(third);
   }
 
-  @Test
-  void aSwitchoverThatCannotBeSureDoesNotTakePlace() {
-    settle();
-    world.data(2).powerOff();
-    List<Reply> replies = new ArrayList<>();
-    world
-        .supervisor(1)
-        .ask(id -> new Event.Switchover(id, PRIMARY, Optional.empty(), 10_000), replies::add);
-    world.run(15_000);
-
-    assertThat(replies).singleElement().isInstanceOf(Reply.Refused.class);
-    assertThat(world.data(1).isPrimary()).isTrue();
-    world.until("the other follows again", () -> world.data(3).isLinked(), 10_000);
-  }
-
-  @Test
-  void whoeverWasCutOffByALeaderThatDiedFollowsAgain() {
-    settle();
-    world.data(1).pause();
-    world.until("somebody leads", () -> events().contains("+elected-leader"), 10_000);
-    world.until("a replica is cut off", () -> world.data(2).fence.isUp(), 1_000);
-    world.supervisors().stream()
-        .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
-        .findFirst()
-        .orElseThrow()
-        .kill();
-    world.data(1).resume();
-
-    world.until(
-        "both are linked to one primary",
-        () -> world.servers().stream().filter(DataServer::isLinked).count() == 2,
-        30_000);
-  }
-
-  @Test
-  void aPromotionWhoseLeaderDiedIsCompletedWithoutTheFormerPrimary() {
-    settle();
-    world.data(1).kill();
-    for (int millis = 0;
-        millis < 10_000 && !world.data(2).isPrimary() && !world.data(3).isPrimary();
-        millis++) {
-      world.run(1);
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSwitchoverKeepsEveryWrite(boolean isOtherReplicaDown) {
+    group.start();
+    if (isOtherReplicaDown) {
+      second.powerOff();
+      world.run(3_000);
     }
-    DataServer promoted = world.data(world.data(2).isPrimary() ? 2 : 3);
-    world.supervisors().stream()
-        .filter(s -> s.notices.stream().anyMatch(n -> n.event().equals("+elected-leader")))
-        .forEach(Supervisor::kill);
+    writes.write(first);
 
-    world.until(
-        "the other follows it",
-        () -> world.servers().stream().anyMatch(DataServer::isLinked),
-        60_000);
+    assertThat(group.switchOver(Optional.of(third))).isEqualTo(Reply.OK);
 
-    assertThat(promoted.isPrimary()).isTrue();
-  }
-
-  /** The other replica misses the end of the stream, and the primary dies. */
-  private void onlyOneOfPriorityZeroHasTheEnd() {
-    world.data(2).setPriority(0);
-    settle();
-    theEndIsWrittenAndThePrimaryDies();
-  }
-
-  private void theEndIsWrittenAndThePrimaryDies() {
-    world.network.cut(world.data(1), world.data(3));
-    world.data(1).append(4711);
-    world.run(100);
-    assertThat(world.data(3).data().contains(4711)).isFalse();
-    world.data(1).kill();
+    group.awaitMaster(third, 3_000);
+    writes.writeUntilAcknowledged(third);
+    group.assertRecovers();
   }
 
   @Test
-  void whatOnlyAReplicaOfPriorityZeroHasIsFetchedBeforeAnotherTakesOver() {
-    onlyOneOfPriorityZeroHasTheEnd();
+  void aSwitchoverWithoutAQuorumIsRefusedAndWritesGoOn() {
+    LosslessGroup four = LosslessGroup.of(4).start();
+    four.server(3).powerOff();
+    four.server(4).powerOff();
+    four.world.run(3_000);
 
-    world.until("the other took over", () -> world.data(3).isPrimary(), 3_000);
+    assertThat(four.switchOver(Optional.empty()))
+        .isInstanceOfSatisfying(
+            Reply.Refused.class, refused -> assertThat(refused.text()).contains("Too few servers"));
 
-    assertThat(world.data(3).data().contains(4711)).isTrue();
-    assertThat(events()).containsOnlyOnce("+slave-catch-up").doesNotContain("+failover-unsafe");
-    world.until("the first follows it", () -> world.data(2).isLinked(), 3_000);
+    four.writes.writeUntilAcknowledged(four.server(1));
+    assertThat(four.events()).doesNotContain("+try-failover");
+  }
+
+  private void onlyAReplicaOfPriorityZeroHasTheLastWrite() {
+    second.setPriority(0);
+    group.start().writeWithout(first, third);
+    assertThat(writes.missingOn(third)).isNotEmpty();
+    first.kill();
   }
 
   @Test
-  void nobodyTakesOverAsLongAsThatCannotBeFetched() {
-    world.network.cut(world.data(2), world.data(3));
-    onlyOneOfPriorityZeroHasTheEnd();
+  void theLastWriteIsFetchedFromAReplicaOfPriorityZero() {
+    onlyAReplicaOfPriorityZeroHasTheLastWrite();
+
+    group.awaitMaster(third, 3_000);
+
+    writes.assertAllAreOn(third);
+    assertThat(group.events()).containsOnlyOnce("+slave-catch-up");
+    world.until("the source replicates from it", second::isLinked, 3_000);
+    group.assertRecovers();
+  }
+
+  @Test
+  void noReplicaIsPromotedWhileTheLastWriteCannotBeFetched() {
+    world.network.cut(second, third);
+    onlyAReplicaOfPriorityZeroHasTheLastWrite();
     world.run(30_000);
 
-    assertThat(world.data(3).isPrimary()).isFalse();
-    assertThat(events()).contains("+slave-catch-up", "-failover-abort-unsafe");
+    assertThat(third.promotions).isZero();
+    assertThat(group.events()).contains("+slave-catch-up", "-failover-abort-unsafe");
 
-    world.network.mend(world.data(2), world.data(3));
-    world.until("the other took over", () -> world.data(3).isPrimary(), 60_000);
-    assertThat(world.data(3).data().contains(4711)).isTrue();
+    world.network.mend(second, third);
+    group.awaitMaster(third, 60_000);
+    group.assertRecovers();
   }
 
   @Test
-  void anotherFetchesWhenTheBestOneCannot() {
-    world = World.of(7, 3, 3, SETTINGS);
-    world.data(3).setPriority(1);
-    world.data(2).setPriority(0);
-    settle();
-    world.network.cut(world.data(2), world.data(3));
-    world.network.cut(world.data(1), world.data(4));
-    theEndIsWrittenAndThePrimaryDies();
+  void anotherReplicaFetchesWhenTheBestOneCannot() {
+    LosslessGroup four = LosslessGroup.of(4);
+    four.server(2).setPriority(0);
+    four.server(3).setPriority(1);
+    four.start().writeWithout(four.server(1), four.server(3), four.server(4));
+    four.world.network.cut(four.server(2), four.server(3));
 
-    world.until("the third took over", () -> world.data(4).isPrimary(), 5_000);
-    assertThat(world.data(4).data().contains(4711)).isTrue();
+    four.server(1).kill();
+
+    four.awaitMaster(four.server(4), 5_000);
+    four.assertRecovers();
   }
 
   @Test
-  void anOrderedFailoverThatGoesWithoutThemSaysSo() {
-    world.network.cut(world.data(2), world.data(3));
-    onlyOneOfPriorityZeroHasTheEnd();
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+  void aForcedFailoverThatCannotFetchTheLastWriteWarns() {
+    world.network.cut(second, third);
+    onlyAReplicaOfPriorityZeroHasTheLastWrite();
 
-    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
-    assertThat(events()).contains("+slave-catch-up", "+failover-unsafe");
+    group.forceFailover();
+
+    group.awaitMaster(third, 15_000);
+    assertThat(group.events()).contains("+slave-catch-up", "+failover-unsafe");
+  }
+
+  /** The other supervisors start view changes of their own meanwhile. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSlowFetchOutlastsCompetingLeaders(boolean isForced) {
+    third.fetchMillis = 6_000;
+    onlyAReplicaOfPriorityZeroHasTheLastWrite();
+    if (isForced) {
+      group.forceFailover();
+    }
+
+    group.awaitMaster(third, 15_000);
+
+    assertThat(group.events()).filteredOn("+elected-leader"::equals).hasSizeGreaterThan(1);
+    group.assertRecovers();
   }
 
   @Test
-  void anOrderedFailoverWaitsForALongCopy() {
-    onlyOneOfPriorityZeroHasTheEnd();
-    world.data(3).fetchMillis = 6_000;
-    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+  void withStockReplicasOneIsNotEnoughWhileTheOtherMayHaveMore() {
+    LosslessGroup stock = new LosslessGroup(World.of(7, 3, 0, SETTINGS));
+    DataServer away = stock.addServer();
+    DataServer left = stock.addServer();
+    stock.world.until("all supervisors know the group", stock.world::isAcquainted, 15_000);
+    stock.world.run(3_000);
+    away.powerOff();
+    stock.server(1).powerOff();
+    stock.world.run(20_000);
 
-    world.until("it took over", () -> world.data(3).isPrimary(), 15_000);
-    assertThat(world.data(3).data().contains(4711)).isTrue();
+    assertThat(left.promotions).isZero();
+    assertThat(stock.events()).contains("-failover-abort-unsafe");
+
+    away.restart();
+    stock.world.until("a promotion", () -> away.isPrimary() || left.isPrimary(), 60_000);
   }
 }

@@ -83,14 +83,18 @@ final class LostDiskTest {
     world.until("all have it", () -> third.data().contains(LAST_WRITE), 30_000);
   }
 
+  /** The supervisors cannot know that it confirmed nothing before it lost its disk. */
   @Test
-  void aReplicaThatIsStillCopyingHoldsNoFailoverUp() {
+  void aReplicaThatIsStillCopyingDoesNotCountTowardTheQuorum() {
     world.network.cut(first, second);
     second.kill();
     second.restart(Start.EMPTY);
     world.run(3_000);
-
     first.kill();
+    world.run(20_000);
+    assertThat(third.promotions).isZero();
+
+    first.restart(Start.EMPTY);
 
     world.until("the third leads", () -> leads(third), 5_000);
   }

@@ -1,17 +1,20 @@
 package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.ServerState;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * The shell around a simulated bundled server's {@link ServerState}. Every rule is that class's,
- * as in the real server.
+ * The shell around a simulated bundled server's {@link ServerState}. Every rule is that class's, as
+ * in the real server.
  */
 final class Participant {
 
@@ -64,6 +67,9 @@ final class Participant {
   }
 
   Optional<String> promise(Term term) {
+    if (isOldRelease || me.isLoading()) {
+      return Optional.of(isOldRelease ? "ERR unknown subcommand" : "LOADING");
+    }
     Optional<ServerState> next = current().promise(term);
     if (next.isPresent() && !next.get().equals(state)) {
       state = next.get();
@@ -112,10 +118,10 @@ final class Participant {
   }
 
   void follow(View view) {
-state = state.follow(view, position());
-}
+    state = state.follow(view, position());
+  }
 
-void leaveHistory() {
+  void leaveHistory() {
     state = state.leaveHistory(position());
   }
 
@@ -131,14 +137,28 @@ void leaveHistory() {
     state = ServerState.initial("s" + me.index + "d" + ++disks);
   }
 
+  /** Becomes the master of an unrelated group, which is in its first epoch. */
+  void leadAnotherGroup(long era) {
+    Term term = new Term(1, 1);
+    ReplicaSet set = new ReplicaSet(1, List.of(new Member(state.id(), me.address.toString())));
+    View view = new View(era, term, 0, List.of(set));
+    state = state.promise(term).flatMap(next -> next.lead(view, true, position())).orElseThrow();
+  }
+
   /** The lines of INFO that what-if reads again from the supervisor's view. */
   String infoText() {
     Report report = report();
-    return "atomicvar_api:java\nreplication_member:" + report.id()
-        + "\nreplication_rank:" + report.rank()
-        + "\nreplication_promised:" + report.promised()
-        + "\nreplication_view:" + report.view().map(View::toString).orElse("")
-        + "\nreplication_witness:" + (report.witness() ? 1 : 0)
-        + "\nreplication_leading:" + (report.leading() ? 1 : 0);
+    return "atomicvar_api:java\nreplication_member:"
+        + report.id()
+        + "\nreplication_rank:"
+        + report.rank()
+        + "\nreplication_promised:"
+        + report.promised()
+        + "\nreplication_view:"
+        + report.view().map(View::toString).orElse("")
+        + "\nreplication_witness:"
+        + (report.witness() ? 1 : 0)
+        + "\nreplication_leading:"
+        + (report.leading() ? 1 : 0);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.sim.DataServer.Start;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class SecondFailureTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DATA", "EMPTY"})
-  void theFirstPrimaryIsCutOffWhenItReturnsAsOne(Start with) {
+  void theFirstMasterCompletesTheQuorumOnlyIfItReturnsWithItsData(Start with) {
     theFirstDies();
     theThirdFollowsTheSecond();
     second().powerOff();
@@ -104,6 +105,11 @@ final class SecondFailureTest {
     assertThat(third().isPrimary()).as("the first may have followed meanwhile").isFalse();
 
     first().restart(with);
+    if (with == Start.EMPTY) {
+      world.run(20_000);
+      assertThat(third().isPrimary()).as("the second alone may have later writes").isFalse();
+      second().restart(Start.EMPTY);
+    }
 
     assertTakesOver(third(), LAST_OF_THE_SECOND);
     world.until("the first follows", first()::isLinked, 5_000);
@@ -114,6 +120,7 @@ final class SecondFailureTest {
     world.network.cut(second(), third());
     second().setPriority(1);
     world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.run(5_000);
     world.network.cut(first(), third());
     first().append(LAST_OF_THE_FIRST);
     world.run(100);
@@ -130,11 +137,15 @@ final class SecondFailureTest {
   @ParameterizedTest
   @EnumSource(names = {"OLD", "EMPTY"})
   void theFirstOfTwoDoesNotCopyASuccessorThatCameBackWithLess(Start with) {
-    world = bundled(3, 1);
-    theFirstDies();
+    LosslessGroup pair = LosslessGroup.of(2).start();
+    world = pair.world;
+    first().append(LAST_OF_THE_FIRST);
+    assertThat(pair.switchOver(Optional.empty())).isEqualTo(Reply.OK);
+    first().kill();
     world.run(500);
     second().kill();
     second().restart(with);
+    assertThat(second().data().contains(LAST_OF_THE_FIRST)).isFalse();
     second().setGuard(Guard.OFF.withSyncReplicas(1));
     second().append(1); // A client's write that is never confirmed.
 

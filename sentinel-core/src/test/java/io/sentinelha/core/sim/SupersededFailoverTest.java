@@ -1,10 +1,9 @@
 package io.sentinelha.core.sim;
 
 import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.DurableState;
-import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.WriteSafety;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,22 +14,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class SupersededFailoverTest {
 
-  private static final PrimarySettings SETTINGS =
-      PrimarySettings.defaults(2)
-          .withDownAfterMillis(1_000)
-          .withFailoverTimeoutMillis(10_000)
-          .withWriteSafety(WriteSafety.LOSSLESS);
-
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void noAcknowledgedWriteIsLostWhenTheOlderConfigurationArrivesFirst(long seed) {
-    World world = World.of(seed, 3, 2, SETTINGS);
-    AcknowledgedWrites writes = new AcknowledgedWrites(world);
-    DataServer master = world.data(1);
-    world.until("all supervisors know the group", world::isAcquainted, 15_000);
-    world.run(3_000);
-    writes.writeUntilAcknowledged(master);
-    world.run(65_000); // Replicas distrust a master during its first minute.
+    LosslessGroup group = new LosslessGroup(World.of(seed, 3, 2, LosslessGroup.SETTINGS)).start();
+    World world = group.world;
+    AcknowledgedWrites writes = group.writes;
+    DataServer master = group.server(1);
 
     LeaderPartitions partitions = new LeaderPartitions(world);
     world.observe(partitions);
@@ -40,6 +30,7 @@ final class SupersededFailoverTest {
       world.servers().forEach(writes::write);
       world.run(100);
     }
+    assertThat(partitions.wasOlderConfigurationAdopted).isTrue();
 
     world.network.heal();
     writes.assertAllSurvive();
@@ -50,6 +41,7 @@ final class SupersededFailoverTest {
     private final World world;
     private long newestEpoch;
     private int count;
+    private boolean wasOlderConfigurationAdopted;
 
     LeaderPartitions(World world) {
       this.world = world;
@@ -59,6 +51,11 @@ final class SupersededFailoverTest {
     @Override
     public void saved(Member leader, DurableState before, DurableState after) {
       long epoch = leader.promises(PRIMARY).configEpoch();
+      wasOlderConfigurationAdopted |=
+          count == 2
+              && epoch > before.primaries().get(0).configEpoch().value()
+              && epoch < newestEpoch
+              && leader.promises(PRIMARY).leaderEpoch() >= newestEpoch;
       if (count < 2 && epoch > newestEpoch) {
         newestEpoch = epoch;
         count++;

@@ -43,6 +43,7 @@ public final class Supervisor extends Member {
   /** What each data node last reported to this life of the engine, by place in the world. */
   private final Map<Integer, NodeInfo> reports = new HashMap<>();
 
+  private final DurableState firstState;
   private DurableState disk;
   private Map<Period, Long> periods = Map.of();
   private Engine engine;
@@ -59,6 +60,7 @@ public final class Supervisor extends Member {
       World world, String name, Endpoint address, DurableState initial, RandomGenerator random) {
     super(world, name, address);
     world.add(this);
+    this.firstState = initial;
     this.disk = initial;
     this.random = random;
     this.engine = boot();
@@ -196,6 +198,12 @@ public final class Supervisor extends Member {
     start();
     engine = boot();
     begin();
+  }
+
+  /** Starts again with the configuration file that it was first given. */
+  void restartWithFirstState() {
+    disk = firstState;
+    restart();
   }
 
   @Override

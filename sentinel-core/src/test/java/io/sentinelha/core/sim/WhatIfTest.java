@@ -10,7 +10,6 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.PrimarySettings;
-import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
@@ -366,19 +365,34 @@ final class WhatIfTest {
     world.until("it takes over", replica::isPrimary, 60_000);
   }
 
-  @Test
-  void aStrayPrimaryKeepsALosslessGroupFromFailingOver() {
-    World world = World.of(1, 3, 2, SETTINGS.withWriteSafety(WriteSafety.LOSSLESS));
-    world.addClient(PRIMARY, true, 100);
-    world.run(15_000);
-    assertThat(forecast(world, world.supervisor(1)).isFailover()).isTrue();
-    world.data(2).follow(Optional.empty());
-    world.run(1_000);
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, false"})
+  void aLosslessGroupFailsOverOnlyWithAQuorumOfServers(int replicasDown, boolean failsOver) {
+    LosslessGroup group = LosslessGroup.of(3);
+    World world = group.world;
+    world.writesInfoText = true;
+    group.start().world.servers().subList(1, 1 + replicasDown).forEach(DataServer::kill);
+    world.run(3_000);
+
+    assertThat(forecast(world, world.supervisor(1)).isFailover()).isEqualTo(failsOver);
+
     world.data(1).kill();
     world.run(10_000);
-    world.until("an attempt has ended", () -> !world.supervisor(1).isFailingOver(PRIMARY), 5_000);
+    assertThat(group.events().contains("+switch-master")).isEqualTo(failsOver);
+  }
 
-    assertThat(world.allName(world.data(1))).isTrue();
-    assertThat(forecast(world, world.supervisor(1)).isFailover()).isFalse();
+  @Test
+  void aStrayMasterCountsTowardTheQuorumOfALosslessGroup() {
+    LosslessGroup group = LosslessGroup.of(3);
+    World world = group.world;
+    world.writesInfoText = true;
+    group.start().server(2).follow(Optional.empty());
+    world.data(1).kill();
+    world.run(500);
+
+    assertThat(forecast(world, world.supervisor(1)).isFailover()).isTrue();
+
+    group.awaitEvent("+switch-master");
+    group.assertRecovers();
   }
 }

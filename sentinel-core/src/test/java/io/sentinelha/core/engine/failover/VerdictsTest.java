@@ -41,6 +41,7 @@ final class VerdictsTest {
   private final List<DataNode> replicas = new ArrayList<>();
   private boolean primaryGone;
   private boolean offsetFirst;
+  private Set<String> members = Set.of();
 
   private WatchedPrimary primary() {
     ctx.now = NOW;
@@ -137,7 +138,7 @@ final class VerdictsTest {
             Set.of(),
             offsetFirst,
             false,
-            Set.of());
+            members);
     return ReplicaSelection.choose(replicas, selection).verdicts();
   }
 
@@ -187,6 +188,8 @@ final class VerdictsTest {
         .isEqualTo(
             text(told, Exclusion.OLDER_DATA)
                 + ": offset 800; the master had 900 and has been silent for 2000 ms");
+    members = Set.of("another");
+    assertThat(reason(r -> {})).isEqualTo(text(told, Exclusion.NO_MEMBER));
     primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
     assertThat(reason(r -> primary.node().reported(NodeInfo.parse("run_id:" + r.runId), NOW)))
         .isEqualTo(text(told, Exclusion.ALIAS));

@@ -17,6 +17,8 @@ record Mutation(
 
   private static final String ENGINE = "io.sentinelha.core.engine.";
   private static final String QUORUM = "io.sentinelha.quorum.";
+  private static final List<String> LOSSLESS_ONLY =
+      List.of(ENGINE + "failover.PromiseRound", ENGINE + "failover.ViewUpkeep");
 
   private static Mutation engine(
       String name, String breaks, String type, String original, String replacement) {
@@ -40,7 +42,7 @@ record Mutation(
 
   /** Whether the world of a seed runs the code that is changed. */
   boolean isTriedBy(long seed) {
-    return !type.equals(ENGINE + "failover.Lossless") || Plan.isLossless(seed);
+    return !LOSSLESS_ONLY.contains(type) || Plan.isLossless(seed);
   }
 
   /** All of them. */
@@ -181,23 +183,29 @@ record Mutation(
               "if (!electing.forced() && !primary.isObjectivelyDown()) {",
               "if (primary.name.isEmpty()) {"),
           engine(
-              "no replica is cut off",
-              "a lossless group loses no acknowledged write",
-              "failover.Lossless",
-              "return cutOff(primary, epoch).size() >= needed(primary);",
-              "return true;"),
+              "a master is chosen without a quorum of promises",
+              "a new master has every acknowledged write",
+              "failover.PromiseRound",
+              "lacking = change.setWithoutQuorum();",
+              "lacking = Optional.empty();"),
           engine(
-              "one replica too few is cut off",
-              "a lossless group loses no acknowledged write",
-              "failover.Lossless",
-              "return Math.max(1, mayHave - confirming + 1);",
-              "return Math.max(1, mayHave - confirming);"),
+              "a server that lacks writes may lead",
+              "a new master has every acknowledged write",
+              "failover.PromiseRound",
+              "change.isUpToDate(promise(node))",
+              "change.isEligible(promise(node))"),
           engine(
-              "replicas are compared by what they said before they were cut off",
-              "a lossless group loses no acknowledged write",
-              "failover.Lossless",
-              "return cutOff(primary, epoch).size() >= needed(primary);",
-              "return primary.replicas().stream().filter(r -> !r.isDown()).count() >= needed(primary);"),
+              "a master without a term is left alone",
+              "a lossless group becomes writable again",
+              "failover.ViewUpkeep",
+              "? led.isEmpty()",
+              "? false"),
+          engine(
+              "servers are not reattached",
+              "a lossless group becomes writable again",
+              "failover.ViewUpkeep",
+              "reattach(ctx, node, deadline);",
+              ""),
           engine(
               "a pause is not ended",
               "a switchover that is given up ends its pause",
@@ -252,7 +260,7 @@ record Mutation(
               "failover.Promotion",
               "primary.advance(sending.toAwaitingPromotion(ctx.now));",
               "primary.advance(sending.toAwaitingPromotion(ctx.now));"
-                  + " confirmed(ctx, primary, (AwaitingPromotion) primary.failover());"),
+                  + " ctx.announce(Notices.node(Level.WARNING, \"+promoted-slave\", primary, chosen));"),
           engine(
               "clients told before it is saved",
               "an address is on disk before it is spoken",
@@ -269,7 +277,7 @@ record Mutation(
               "no abort on timeout",
               "a leader does not wait for ever",
               "failover.Promotion",
-              "return chosen.isDown() || tooLong;",
+              "return (chosen.isDown() && chosen.link.isSilent()) || tooLong;",
               "return false;"),
           engine(
               "lineage forgotten",

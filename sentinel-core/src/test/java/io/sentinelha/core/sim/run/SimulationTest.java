@@ -148,7 +148,7 @@ final class SimulationTest {
   @ParameterizedTest
   @CsvSource({
     "1, f088f60f022e99db",
-    "2, b826fc165b81c8e9",
+    "2, d64a0a6c14f95858",
     "3, a24df15c4dbda3d7",
     "4, 88fede7e5d44fa91",
     "5, 14ed3efc130e215e",
