@@ -283,8 +283,8 @@ record Mutation(
               "lineage forgotten",
               "a replica that is fit goes before one of doubtful data",
               "failover.ReplicaSelection",
-              "plain = c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));",
-              "plain = Optional.empty();"),
+              "return c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));",
+              "return Optional.empty();"),
           engine(
               "never synchronised replica eligible",
               "foreign data that was never synchronised is not promoted",

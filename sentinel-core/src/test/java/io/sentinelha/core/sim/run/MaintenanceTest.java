@@ -68,7 +68,7 @@ final class MaintenanceTest {
   }
 
   @Test
-  void nobodyIsElectedWhileAllArePaused() {
+  void noMasterIsReplacedWhileAllSupervisorsArePaused() {
     List<Heard> worlds =
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
@@ -76,7 +76,12 @@ final class MaintenanceTest {
             .mapToObj(MaintenanceTest::live)
             .toList();
 
-    assertThat(worlds).noneMatch(world -> world.says("+elected-leader"));
+    assertThat(worlds)
+        .noneMatch(world -> world.says("+selected-slave") || world.says("+switch-master"));
+    // A lossless master needs an election to resume after a restart.
+    assertThat(worlds)
+        .filteredOn(world -> !Plan.isLossless(world.seed()))
+        .noneMatch(world -> world.says("+elected-leader"));
     assertThat(worlds)
         .filteredOn(world -> world.says("+failover-held-back"))
         .hasSizeGreaterThan(20);
