@@ -1,0 +1,118 @@
+package io.sentinelha.core.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.Reply;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.machine.Subject;
+import io.sentinelha.quorum.view.Member;
+import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What doctor reports about a lossless group, from its servers' INFO. */
+final class LosslessFindingsTest {
+
+  private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
+  private static final Term TERM = new Term(3, 7);
+  private static final ReplicaSet SET =
+      new ReplicaSet(
+          1,
+          List.of(
+              new Member("a", Subject.PRIMARY.toString()), new Member("b", REPLICA.toString())));
+  private static final String BUNDLED = "\r\natomicvar_api:java";
+  private static final String PROMISED =
+      BUNDLED
+          + "\r\nreplication_promised:"
+          + TERM
+          + "\r\nreplication_view:"
+          + new View(1, TERM, 0, List.of(SET));
+  private static final String LEADING = PROMISED + "\r\nreplication_leading:1";
+
+  private final Subject subject = Subject.fresh();
+
+  private PrimaryView group(String level, String masterInfo, String replicaInfo) {
+    List<String> options = List.of("write-safety", level);
+    assertThat(subject.ask(id -> new Event.Set(id, Subject.NAME, options))).contains(Reply.OK);
+    subject.connect(Subject.PRIMARY);
+    subject.tell(
+        Subject.PRIMARY,
+        "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0" + masterInfo);
+    subject.connect(REPLICA);
+    subject.tell(REPLICA, "role:slave\r\nmaster_host:10.0.0.1\r\nmaster_port:6379" + replicaInfo);
+    return subject.primary();
+  }
+
+  private static String durability(String value) {
+    return "\r\nreplication_durability:" + value;
+  }
+
+  @Test
+  void aHealthyGroupHasNoFindings() {
+    PrimaryView group =
+        group("lossless", LEADING + durability("reboot"), PROMISED + durability("reboot"));
+
+    assertThat(LosslessFindings.fault(group)).isEmpty();
+    assertThat(LosslessFindings.weakSpots(group)).isEmpty();
+  }
+
+  @Test
+  void aMasterThatLeadsNoTermIsCritical() {
+    Finding found = LosslessFindings.fault(group("lossless", PROMISED, PROMISED)).orElseThrow();
+
+    assertThat(found.code()).isEqualTo("no-term");
+    assertThat(found.severity()).isEqualTo(Finding.Severity.CRITICAL);
+    assertThat(found.remedy()).contains("sentinel failover p", "may lose writes");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withoutAViewTheGuaranteesAreReportedAsNotInEffect(boolean isBundled) {
+    PrimaryView group = group("linearizable", isBundled ? BUNDLED : "", "");
+
+    assertThat(LosslessFindings.fault(group)).isEmpty();
+    assertThat(LosslessFindings.weakSpots(group))
+        .singleElement()
+        .returns("lossless-inactive", Finding::code)
+        .returns(
+            "write-safety is linearizable, but its guarantees are not in effect", Finding::text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, reboot, 10.0.0.1:6379, restart",
+    "process, reboot, 10.0.0.1:6379, reboot",
+    "reboot, none, 10.0.0.2:6379, restart",
+    "reboot, process, 10.0.0.2:6379, reboot"
+  })
+  void aServerWithWeakPersistenceIsNamed(String master, String replica, String named, String loss) {
+    PrimaryView group =
+        group("lossless", LEADING + durability(master), PROMISED + durability(replica));
+
+    assertThat(LosslessFindings.weakSpots(group))
+        .singleElement()
+        .returns("persistence-weak", Finding::code)
+        .returns(named, Finding::subject)
+        .returns("a " + loss + " of " + named + " counts as a loss of its data", Finding::text);
+  }
+
+  @Test
+  void belowLosslessPersistenceIsNotReported() {
+    assertThat(LosslessFindings.weakSpots(group("guarded", LEADING + durability("none"), "")))
+        .isEmpty();
+  }
+
+  @Test
+  void nothingIsReportedBeforeTheMastersFirstInfo() {
+    subject.ask(id -> new Event.Set(id, Subject.NAME, List.of("write-safety", "lossless")));
+
+    assertThat(LosslessFindings.weakSpots(subject.primary())).isEmpty();
+  }
+}
