@@ -206,7 +206,7 @@ public final class PromiseRound {
                     change.isUpToDate(promise(node)) && !(avoidsMaster && node == primary.node()))
             .findFirst();
     if (ready.isPresent()) {
-      lead(ready.get(), lacking, lacking.map(this::figures));
+      lead(ready.get(), lacking);
     } else if (fetcher.isPresent()) {
       fetch(fetcher.get());
     } else if (candidates.isEmpty()) {
@@ -214,7 +214,7 @@ public final class PromiseRound {
           ctx, primary, "-failover-abort-no-good-slave", "no server is eligible for promotion");
       primary.candidacy.lackedReplica(ctx.now);
     } else if (mayLoseWrites()) {
-      lead(candidates.get(0), lacking, Optional.of("it lacks writes that another server has"));
+      lead(candidates.get(0), lacking);
     } else {
       abort("no eligible server has the last writes or could copy them: see the servers' logs");
     }
@@ -245,19 +245,25 @@ public final class PromiseRound {
             stage.epoch().value(), address, source.position().offset(), history));
   }
 
-  private void lead(DataNode chosen, Optional<ReplicaSet> lacking, Optional<String> risk) {
-    risk.ifPresent(why -> Promotion.warnUnsafe(ctx, chosen, why));
+  private void lead(DataNode chosen, Optional<ReplicaSet> lacking) {
+    if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
+      ReplicaSet set = lacking.orElse(change.nextView().newestSet());
+      Promotion.warnUnsafe(ctx, chosen, change.witnessesIn(set), needed(set));
+    }
     View view = lacking.isPresent() ? change.forcedView() : change.nextView();
     Promotion.promote(ctx, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
   }
 
+  private static int needed(ReplicaSet set) {
+    return Math.max(set.promiseQuorum(), set.writeQuorum());
+  }
+
   private String figures(ReplicaSet set) {
-    int needed = Math.max(set.promiseQuorum(), set.writeQuorum());
     return change.witnessesIn(set)
         + " of "
         + set.members().size()
         + " servers answered with their data, "
-        + needed
+        + needed(set)
         + " are needed";
   }
 

@@ -141,7 +141,10 @@ public final class Promotion {
       abortAsUnsafe(ctx, primary, risk.get());
       return;
     }
-    risk.ifPresent(why -> warnUnsafe(ctx, choice.best().orElseThrow(), why));
+    if (risk.isPresent()) {
+      warnUnsafe(
+          ctx, choice.best().orElseThrow(), replicasUp(primary).size(), replicasNeeded(primary));
+    }
     promote(ctx, primary, selecting, choice.best());
   }
 
@@ -150,9 +153,8 @@ public final class Promotion {
     if (!primary.settings.isLossless()) {
       return Optional.empty();
     }
-    List<DataNode> up =
-        primary.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
-    int needed = primary.replicas().size() - primary.settings.enforcedGuard().syncReplicas() + 1;
+    List<DataNode> up = replicasUp(primary);
+    int needed = replicasNeeded(primary);
     if (up.size() < needed) {
       return Optional.of(
           "acknowledged writes may be missing: "
@@ -169,14 +171,22 @@ public final class Promotion {
         .map(r -> r.address + " cannot be promoted, and has writes that the others lack");
   }
 
+  private static List<DataNode> replicasUp(WatchedPrimary primary) {
+    return primary.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
+  }
+
+  private static int replicasNeeded(WatchedPrimary primary) {
+    return primary.replicas().size() - primary.settings.enforcedGuard().syncReplicas() + 1;
+  }
+
   static void abortAsUnsafe(Context ctx, WatchedPrimary primary, String why) {
     abort(ctx, primary, "-failover-abort-unsafe", why);
     primary.candidacy.lackedReplica(ctx.now);
   }
 
-  static void warnUnsafe(Context ctx, DataNode chosen, String why) {
-    String reason = " reason=\"" + why + "\"";
-    ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", chosen.primary, chosen, reason));
+  static void warnUnsafe(Context ctx, DataNode chosen, int answered, int needed) {
+    String figures = " cut-off " + answered + "/" + needed;
+    ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", chosen.primary, chosen, figures));
   }
 
   private static void promote(
