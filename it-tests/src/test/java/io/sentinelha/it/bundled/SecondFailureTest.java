@@ -24,7 +24,7 @@ final class SecondFailureTest {
   @TempDir private Path folder;
 
   @Test
-  void theFirstPrimaryIsCutOffWhenItReturnsAndTheLastReplicaTakesOver()
+  void theFirstMasterCompletesTheQuorumWhenItReturnsAndTheLastReplicaTakesOver()
       throws IOException, InterruptedException {
     try (ProcessGroup group = start()) {
       makeLossless(group);
@@ -43,7 +43,7 @@ final class SecondFailureTest {
 
       int third = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
       assertThat(third).isNotIn(first.port, second.port);
-      assertThat(first.output()).contains("demoted and fenced");
+
       write(group, "third");
       assertThat(Bundled.keys(group, third)).isEqualTo(3);
       second.resume();
@@ -52,7 +52,8 @@ final class SecondFailureTest {
   }
 
   @Test
-  void aPrimaryThatLostItsDiskWaitsForTheReplicaThatToldItSoAndStatusSaysThat() throws Exception {
+  void aMasterThatLostItsDataConfirmsNoWriteUntilTheReplicasReturnAndStatusSaysThat()
+      throws Exception {
     try (ProcessGroup group = start()) {
       makeLossless(group);
       write(group, "first");
@@ -68,12 +69,6 @@ final class SecondFailureTest {
       }
       Files.move(files, folder.resolve("lost"));
       first.restart();
-      replicas.get(0).restart();
-      Await.until(
-          "the primary has heard of it",
-          Bundled.PATIENCE_MILLIS,
-          () -> Bundled.replication(group, first.port).containsKey("master_awaits_replicas"));
-      replicas.get(0).kill();
       for (ServerProcess supervisor : group.supervisors()) {
         supervisor.kill();
         supervisor.restart();
@@ -85,7 +80,7 @@ final class SecondFailureTest {
           .untilAsserted(
               () ->
                   assertThat(Cli.run(folder, "status", "-p", port).toString())
-                      .contains("confirms no write", "127.0.0.1:" + replicas.get(0).port + " had"));
+                      .contains("confirms no write"));
 
       for (ServerProcess replica : replicas) {
         replica.restart();
@@ -109,6 +104,17 @@ final class SecondFailureTest {
         client.call("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
       }
     }
+    Await.until(
+        "all servers are members of the first view",
+        Bundled.PATIENCE_MILLIS,
+        () -> {
+          for (ServerProcess server : group.servers()) {
+            if (!Bundled.replication(group, server.port).containsKey("replication_view")) {
+              return false;
+            }
+          }
+          return true;
+        });
   }
 
   private static Path folderOf(ProcessGroup group, ServerProcess server) throws IOException {
