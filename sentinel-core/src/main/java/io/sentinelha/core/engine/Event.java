@@ -159,13 +159,14 @@ public sealed interface Event
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /**
-* The answer to a request of the lossless failover protocol.
-*
-* @param epoch of the request; 0 if its outcome matters to no failover
-*/
-record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error) implements Event {}
+   * The answer to a request of the lossless failover protocol.
+   *
+   * @param epoch of the request; 0 if its outcome matters to no failover
+   */
+  record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error)
+      implements Event {}
 
-// What others say.
+  // What others say.
 
   /** A hello was heard on a data node's pub/sub channel. */
   record HelloHeard(LinkId link, long attempt, String payload) implements Event {}

@@ -24,10 +24,11 @@ public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas, boolea
   }
 
   public Guard(int minReplicas, int maxLagSeconds, int syncReplicas) {
-this(minReplicas, maxLagSeconds, syncReplicas, false);
-}
+    this(minReplicas, maxLagSeconds, syncReplicas, false);
+  }
 
-public Guard { if (minReplicas < 0 || maxLagSeconds < 1) {
+  public Guard {
+    if (minReplicas < 0 || maxLagSeconds < 1) {
       throw new IllegalArgumentException(
           "min-replicas-to-write must be >= 0 and min-replicas-max-lag >= 1: got "
               + minReplicas
@@ -46,16 +47,18 @@ public Guard { if (minReplicas < 0 || maxLagSeconds < 1) {
   }
 
   public Guard withSyncReplicas(int value) {
-    return new Guard(minReplicas, maxLagSeconds, value, syncReads); }
+    return new Guard(minReplicas, maxLagSeconds, value, syncReads);
+  }
 
-public Guard withSyncReads(boolean value) {
-return new Guard(minReplicas, maxLagSeconds, syncReplicas, value);
-}
+  public Guard withSyncReads(boolean value) {
+    return new Guard(minReplicas, maxLagSeconds, syncReplicas, value);
+  }
 
   /** Whether a server that has these settings does all that it can do of this. */
   public boolean isMetBy(Guard found) {
     return minReplicas == found.minReplicas
-        && maxLagSeconds == found.maxLagSeconds && (!syncReads || found.syncReads)
+        && maxLagSeconds == found.maxLagSeconds
+        && (!syncReads || found.syncReads)
         && (!isSynchronous()
             || found.syncReplicas == UNKNOWN
             || syncReplicas == found.syncReplicas);

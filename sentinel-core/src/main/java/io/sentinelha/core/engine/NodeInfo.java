@@ -1,14 +1,14 @@
 package io.sentinelha.core.engine;
 
-import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
+import io.sentinelha.quorum.view.Report;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.ViewText;
-import io.sentinelha.quorum.view.Position;
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -36,7 +36,8 @@ import java.util.OptionalLong;
  * @param abstains whether a supervisor says that it cannot vote at present
  * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
  * @param isLongUp whether it was started {@link #SETTLED_MILLIS} ago or earlier
- * @param report its state in the failover protocol; empty unless it is a bundled server. The id is empty if it cannot make promises
+ * @param report its state in the failover protocol; empty unless it is a bundled server. The id is
+ *     empty if it cannot make promises
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
@@ -99,9 +100,11 @@ public record NodeInfo(
         isOurKind,
         abstains,
         fencedIn,
-        isLongUp, report); }
+        isLongUp,
+        report);
+  }
 
-/** Reads the text of an INFO reply; lines that make no sense are passed over. */
+  /** Reads the text of an INFO reply; lines that make no sense are passed over. */
   public static NodeInfo parse(String text) {
     Parser parser = new Parser();
     text.lines().forEach(parser::line);
@@ -129,7 +132,7 @@ public record NodeInfo(
     private long fencedIn;
     private boolean isLongUp;
     private boolean isBundled;
-private final Map<String, String> protocol = new HashMap<>();
+    private final Map<String, String> protocol = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
     private Optional<String> replId2 = Optional.empty();
@@ -156,7 +159,13 @@ private final Map<String, String> protocol = new HashMap<>();
         case "master_repl_offset" -> offset = number(value);
         case "second_repl_offset" -> secondOffset = number(value);
         case "atomicvar_api" -> isBundled = value.equals("java"); // True of every release.
-case "replication_member", "replication_promised", "replication_view", "replication_rank", "replication_witness", "replication_leading" -> protocol.put(key, value);
+        case "replication_member",
+            "replication_promised",
+            "replication_view",
+            "replication_rank",
+            "replication_witness",
+            "replication_leading" ->
+            protocol.put(key, value);
         case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
         case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
         case "loading" -> isLoading = value.equals("1");
@@ -281,16 +290,19 @@ case "replication_member", "replication_promised", "replication_view", "replicat
           isOurKind,
           abstains,
           fencedIn,
-          isLongUp, isBundled ? Optional.of(report()) : Optional.empty()); }
+          isLongUp,
+          isBundled ? Optional.of(report()) : Optional.empty());
+    }
 
-private Report report() {
-return new Report(
-protocol.getOrDefault("replication_member", ""),
-ViewText.term(protocol.getOrDefault("replication_promised", "")).orElse(Term.NONE),
-ViewText.view(protocol.getOrDefault("replication_view", "")),
-ViewText.rank(protocol.getOrDefault("replication_rank", "")).orElse(Rank.NONE),
-new Position(replId.orElse(""), offset.orElse(0)),
-"1".equals(protocol.get("replication_witness")),
-"1".equals(protocol.get("replication_leading")));
-} }
+    private Report report() {
+      return new Report(
+          protocol.getOrDefault("replication_member", ""),
+          ViewText.term(protocol.getOrDefault("replication_promised", "")).orElse(Term.NONE),
+          ViewText.view(protocol.getOrDefault("replication_view", "")),
+          ViewText.rank(protocol.getOrDefault("replication_rank", "")).orElse(Rank.NONE),
+          new Position(replId.orElse(""), offset.orElse(0)),
+          "1".equals(protocol.get("replication_witness")),
+          "1".equals(protocol.get("replication_leading")));
+    }
+  }
 }

@@ -93,7 +93,10 @@ public record PrimarySettings(
       return guard;
     }
     Guard kept = guard.isOn() ? guard : STANDARD_GUARD;
-    return isLossless() ? kept.withSyncReplicas(kept.minReplicas()).withSyncReads(writeSafety == WriteSafety.LINEARIZABLE) : kept;
+    return isLossless()
+        ? kept.withSyncReplicas(kept.minReplicas())
+            .withSyncReads(writeSafety == WriteSafety.LINEARIZABLE)
+        : kept;
   }
 
   public boolean isLossless() {

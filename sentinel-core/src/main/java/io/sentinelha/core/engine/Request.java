@@ -1,8 +1,8 @@
 package io.sentinelha.core.engine;
 
+import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
-import io.sentinelha.quorum.view.Member;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -26,7 +26,10 @@ public sealed interface Request
         Request.PauseFailovers,
         Request.FenceReplica,
         Request.Demote,
-        Request.FetchStream, Request.Promise, Request.Lead, Request.AddMember {
+        Request.FetchStream,
+        Request.Promise,
+        Request.Lead,
+        Request.AddMember {
 
   /** Are you there? */
   record Ping() implements Request {}
@@ -116,30 +119,30 @@ public sealed interface Request
       implements Request {}
 
   /**
-* For servers that make no promises: stop replicating, so that INFO stays true. Or resume, unless
-* the node was fenced in a later epoch; any waiting replica then connects at once. This and the
-* following requests are answered by {@code ProtocolAnswered}.
-*
-* @param up whether to stop replicating, or to resume
-*/
-record FenceReplica(long epoch, boolean up) implements Request {}
+   * For servers that make no promises: stop replicating, so that INFO stays true. Or resume, unless
+   * the node was fenced in a later epoch; any waiting replica then connects at once. This and the
+   * following requests are answered by {@code ProtocolAnswered}.
+   *
+   * @param up whether to stop replicating, or to resume
+   */
+  record FenceReplica(long epoch, boolean up) implements Request {}
 
-/** Become a fenced replica of this master in one step. */
-record Demote(long epoch, Endpoint primary) implements Request {}
+  /** Become a fenced replica of this master in one step. */
+  record Demote(long epoch, Endpoint primary) implements Request {}
 
-/**
-* Copy another server's data up to a position. The answer comes at once; INFO shows the progress.
-*
-* @param history empty for a fenced server that makes no promises
-*/
-record FetchStream(long epoch, Endpoint from, long offset, String history) implements Request {}
+  /**
+   * Copy another server's data up to a position. The answer comes at once; INFO shows the progress.
+   *
+   * @param history empty for a fenced server that makes no promises
+   */
+  record FetchStream(long epoch, Endpoint from, long offset, String history) implements Request {}
 
-/** Promise a term. The next INFO shows the promise. */
-record Promise(Term term) implements Request {}
+  /** Promise a term. The next INFO shows the promise. */
+  record Promise(Term term) implements Request {}
 
-/** Start confirming writes, if this is still the process that made the promise. */
-record Lead(View view, String runId) implements Request {}
+  /** Start confirming writes, if this is still the process that made the promise. */
+  record Lead(View view, String runId) implements Request {}
 
-/** Add a server to the replica set of the master. */
-record AddMember(Member member) implements Request {}
+  /** Add a server to the replica set of the master. */
+  record AddMember(Member member) implements Request {}
 }

@@ -14,8 +14,8 @@ public enum WriteSafety {
    * the servers cannot hold replies back, it bounds what can be lost.
    */
   LOSSLESS,
-/** Reads on the master are never stale and never show an unconfirmed write. */
-LINEARIZABLE;
+  /** Reads on the master are never stale and never show an unconfirmed write. */
+  LINEARIZABLE;
 
   /** The name in files and commands. */
   public String wireName() {

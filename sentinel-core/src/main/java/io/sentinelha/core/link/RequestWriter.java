@@ -1,6 +1,5 @@
 package io.sentinelha.core.link;
 
-import java.util.Arrays;
 import io.sentinelha.core.engine.Candidate;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
@@ -11,6 +10,7 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.link.Commands.Answer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,7 +22,7 @@ final class RequestWriter {
   private static final String MAX_LAG = "min-replicas-max-lag";
   private static final String SYNC_REPLICAS = "sync-replicas";
   private static final String SYNC_READS = "sync-reads";
-private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
+  private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
   private static final String OLD_MAX_LAG = "min-slaves-max-lag";
 
   private static final long MILLIS_PER_SECOND = 1_000;
@@ -79,28 +79,47 @@ private static final String OLD_MIN_REPLICAS = "min-slaves-to-write";
     } else if (request instanceof Request.PauseFailovers pause) {
       pauseFailovers(to, order, pause);
     } else if (request instanceof Request.FenceReplica fence) {
-      protocol(to, order, fence.up() ? fence.epoch() : 0, fence.up() ? "FENCE" : "UNFENCE", fence.epoch());
-} else if (request instanceof Request.Demote d) {
-protocol(to, order, d.epoch(), "DEMOTE", d.epoch(), d.primary().host(), d.primary().port());
-} else if (request instanceof Request.FetchStream f) {
-protocol(to, order, f.epoch(), "FETCH", f.epoch(), f.from().host(), f.from().port(), f.offset(), f.history());
-} else if (request instanceof Request.Promise promise) {
-protocol(to, order, promise.term().epoch(), "PROMISE", promise.term());
-} else if (request instanceof Request.Lead lead) {
-protocol(to, order, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
-} else if (request instanceof Request.AddMember add) {
-protocol(to, order, 0, "ADD", add.member());
-} else {
+      protocol(
+          to,
+          order,
+          fence.up() ? fence.epoch() : 0,
+          fence.up() ? "FENCE" : "UNFENCE",
+          fence.epoch());
+    } else if (request instanceof Request.Demote d) {
+      protocol(to, order, d.epoch(), "DEMOTE", d.epoch(), d.primary().host(), d.primary().port());
+    } else if (request instanceof Request.FetchStream f) {
+      protocol(
+          to,
+          order,
+          f.epoch(),
+          "FETCH",
+          f.epoch(),
+          f.from().host(),
+          f.from().port(),
+          f.offset(),
+          f.history());
+    } else if (request instanceof Request.Promise promise) {
+      protocol(to, order, promise.term().epoch(), "PROMISE", promise.term());
+    } else if (request instanceof Request.Lead lead) {
+      protocol(to, order, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+    } else if (request instanceof Request.AddMember add) {
+      protocol(to, order, 0, "ADD", add.member());
+    } else {
       throw new AssertionError("no command for " + request);
     }
   }
 
   /** A subcommand of REPLICATION. An empty argument is left out. */
-private void protocol(Commands to, Effect.Send order, long epoch, Object... words) {
-to.list(answer -> sink.accept(new Event.ProtocolAnswered(order.link(), order.attempt(), epoch, answer.error())), "REPLICATION", Arrays.stream(words).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
-}
+  private void protocol(Commands to, Effect.Send order, long epoch, Object... words) {
+    to.list(
+        answer ->
+            sink.accept(
+                new Event.ProtocolAnswered(order.link(), order.attempt(), epoch, answer.error())),
+        "REPLICATION",
+        Arrays.stream(words).map(String::valueOf).filter(w -> !w.isEmpty()).toArray(String[]::new));
+  }
 
-private Event ping(Effect.Send order, Answer<String> answer) {
+  private Event ping(Effect.Send order, Answer<String> answer) {
     String text = answer.error().or(answer::value).orElse("");
     PingReply reply = classify(text);
     if (reply.isSignOfLife()) {
@@ -323,10 +342,11 @@ private Event ping(Effect.Send order, Answer<String> answer) {
         lag);
     to.forget("CONFIG", "SET", MIN_REPLICAS, replicas);
     if (guard.isSynchronous()) {
-      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas())); }
-if (guard.syncReads()) {
-to.forget("CONFIG", "SET", SYNC_READS, "yes");
-}
+      to.forget("CONFIG", "SET", SYNC_REPLICAS, Integer.toString(guard.syncReplicas()));
+    }
+    if (guard.syncReads()) {
+      to.forget("CONFIG", "SET", SYNC_READS, "yes");
+    }
   }
 
   /** Two questions, since servers before version 7 take one pattern at a time. */
@@ -352,9 +372,14 @@ to.forget("CONFIG", "SET", SYNC_READS, "yes");
     Optional<Integer> lag = setting(words, MAX_LAG, OLD_MAX_LAG);
     int synced = setting(words, SYNC_REPLICAS, SYNC_REPLICAS).orElse(Guard.UNKNOWN);
     // A server without the directive has nothing to correct.
-int at = words.indexOf(SYNC_READS);
-boolean reads = at < 0 || words.subList(at + 1, words.size()).indexOf("no") != 0;
-Optional<Guard> guard = replicas.flatMap(n -> lag.map(seconds -> effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
+    int at = words.indexOf(SYNC_READS);
+    boolean reads = at < 0 || words.subList(at + 1, words.size()).indexOf("no") != 0;
+    Optional<Guard> guard =
+        replicas.flatMap(
+            n ->
+                lag.map(
+                    seconds ->
+                        effective(n, seconds).withSyncReplicas(synced).withSyncReads(reads)));
     return new Event.GuardRead(order.link(), order.attempt(), guard);
   }
 

@@ -1,11 +1,11 @@
 package io.sentinelha.core.sim;
 
-import io.sentinelha.quorum.view.Term;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.quorum.view.Term;
 
 /**
  * Watches a world: told of each thing at the moment at which it happens, before anything follows
@@ -13,8 +13,8 @@ import io.sentinelha.core.engine.Request;
  */
 public interface Observer {
 
-/** A server has begun to lead a term, and may confirm writes. */
-default void leads(DataServer node, Term term) {}
+  /** A server has begun to lead a term, and may confirm writes. */
+  default void leads(DataServer node, Term term) {}
 
   /** A supervisor answers a peer. */
   default void answered(Member who, Request.IsDown question, Reply.DownState answer) {}

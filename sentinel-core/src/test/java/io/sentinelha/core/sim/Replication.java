@@ -1,14 +1,14 @@
 package io.sentinelha.core.sim;
 
-import io.sentinelha.quorum.view.View;
-import io.sentinelha.quorum.view.Position;
-import java.util.Optional;
-import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.quorum.view.Position;
+import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Asynchronous replication as seen from one server, in both of its roles. A replica connects, is
@@ -33,15 +33,15 @@ final class Replication {
     long ackAt;
     long confirmed = -1;
 
-/** Whether it was told the term of this master when the link began. */
-boolean isAdmitted;
+    /** Whether it was told the term of this master when the link began. */
+    boolean isAdmitted;
 
-String memberId = "";
+    String memberId = "";
 
-/** The view that it had stored when it last acknowledged. */
-Optional<View> stored = Optional.empty();
+    /** The view that it had stored when it last acknowledged. */
+    Optional<View> stored = Optional.empty();
 
-Follower(int link, long ackAt) {
+    Follower(int link, long ackAt) {
       this.link = link;
       this.ackAt = ackAt;
     }
@@ -55,13 +55,13 @@ Follower(int link, long ackAt) {
   private long downSince = -1;
   private long heardAt;
   private boolean everUp;
-private boolean refusesMaster;
+  private boolean refusesMaster;
 
-/** The last view that the current link has announced. */
-private Optional<View> stored = Optional.empty();
+  /** The last view that the current link has announced. */
+  private Optional<View> stored = Optional.empty();
 
-/** The link number at which a fetch began; -1 if none is under way. */
-private int fetching = -1;
+  /** The link number at which a fetch began; -1 if none is under way. */
+  private int fetching = -1;
 
   // As a primary.
   private final Map<DataServer, Follower> followers = new LinkedHashMap<>();
@@ -87,11 +87,11 @@ private int fetching = -1;
   }
 
   /** Whether its master is outside the lossless group, as after losing its disk. */
-boolean refusesMaster() {
-return refusesMaster;
-}
+  boolean refusesMaster() {
+    return refusesMaster;
+  }
 
-boolean isLoading() {
+  boolean isLoading() {
     return state == State.LOADING;
   }
 
@@ -113,9 +113,9 @@ boolean isLoading() {
 
   /** A new process. */
   void begin() {
-refusesMaster = false;
-fetching = -1;
-link++;
+    refusesMaster = false;
+    fetching = -1;
+    link++;
     state = State.DOWN;
     everUp = false;
     followers.clear();
@@ -123,7 +123,7 @@ link++;
   }
 
   void endFollowing() {
-fetching = -1;
+    fetching = -1;
     everUp =
         false; // Made a replica again, it reports -1 seconds until it is linked, as Redis does.
     link++;
@@ -133,8 +133,8 @@ fetching = -1;
   }
 
   void beginFollowing() {
-refusesMaster = false;
-fetching = -1;
+    refusesMaster = false;
+    fetching = -1;
     link++;
     down();
     dropFollowers();
@@ -153,118 +153,135 @@ fetching = -1;
   }
 
   private void confirmed(DataServer replica, int number, long offset, Optional<View> view) {
-Follower follower = followers.get(replica);
-if (follower == null || follower.link != number || !me.isPrimary()) {
-return;
-}
-if (follower.isAdmitted && !view.equals(me.participant.led())) {
-sendTo(replica, number); // The announcement may have met a cut.
-return;
-}
-follower.stored = view;
+    Follower follower = followers.get(replica);
+    if (follower == null || follower.link != number || !me.isPrimary()) {
+      return;
+    }
+    if (follower.isAdmitted && !view.equals(me.participant.led())) {
+      sendTo(replica, number); // The announcement may have met a cut.
+      return;
+    }
+    follower.stored = view;
 
-follower.confirmed = Math.max(follower.confirmed, offset);
-List<Waiting> done = waiting.stream().filter(this::isDone).toList();
-waiting.removeAll(done);
-done.forEach(reply -> reply.then.run());
-me.participant.commit();
-}
+    follower.confirmed = Math.max(follower.confirmed, offset);
+    List<Waiting> done = waiting.stream().filter(this::isDone).toList();
+    waiting.removeAll(done);
+    done.forEach(reply -> reply.then.run());
+    me.participant.commit();
+  }
 
-private boolean isDone(Waiting reply) {
-if (me.participant.isManaged()) {
-return me.participant.led().filter(v -> v.confirmedOffset(this::offsetOf) >= reply.offset).isPresent();
-}
-return followers.values().stream().filter(f -> f.confirmed >= reply.offset).count() >= reply.replicas;
-}
+  private boolean isDone(Waiting reply) {
+    if (me.participant.isManaged()) {
+      return me.participant
+          .led()
+          .filter(v -> v.confirmedOffset(this::offsetOf) >= reply.offset)
+          .isPresent();
+    }
+    return followers.values().stream().filter(f -> f.confirmed >= reply.offset).count()
+        >= reply.replicas;
+  }
 
-/** What a member has acknowledged since it stored the current view; -1 for nothing. */
-long offsetOf(String id) {
-if (id.equals(me.participant.state().id())) {
-return me.data().offset();
-}
-for (Follower follower : followers.values()) {
-if (follower.memberId.equals(id) && follower.stored.equals(me.participant.led())) {
-return follower.confirmed;
-}
-}
-return -1;
-}
+  /** What a member has acknowledged since it stored the current view; -1 for nothing. */
+  long offsetOf(String id) {
+    if (id.equals(me.participant.state().id())) {
+      return me.data().offset();
+    }
+    for (Follower follower : followers.values()) {
+      if (follower.memberId.equals(id) && follower.stored.equals(me.participant.led())) {
+        return follower.confirmed;
+      }
+    }
+    return -1;
+  }
 
-/** Tells the master how far it has come, where replies wait for that. */
-private void confirmTo(DataServer source) {
-if (source.isSynchronous() && !world().network.isCut(me, source)) {
-int number = link;
-long offset = me.data().offset();
-Optional<View> view = stored;
-world().scheduler.in(world().network.latency(), () -> source.receive(() -> source.replication().confirmed(me, number, offset, view)));
-}
-}
+  /** Tells the master how far it has come, where replies wait for that. */
+  private void confirmTo(DataServer source) {
+    if (source.isSynchronous() && !world().network.isCut(me, source)) {
+      int number = link;
+      long offset = me.data().offset();
+      Optional<View> view = stored;
+      world()
+          .scheduler
+          .in(
+              world().network.latency(),
+              () -> source.receive(() -> source.replication().confirmed(me, number, offset, view)));
+    }
+  }
 
-/** Whoever it followed is not followed any more, but may be again. */
+  /** Whoever it followed is not followed any more, but may be again. */
   void stopFollowing() {
     down();
   }
 
   /** REPLICATION FETCH; returns the error, if any. */
-Optional<String> fetch(Request.FetchStream request) {
-DataServer source = world().server(request.from()).orElseThrow();
-if (me.isPrimary() || !isWaitingIn(request.epoch()) || isUp() || isCutFrom(source)) {
-return Optional.of("ERR cannot fetch");
-}
-if (fetching < 0) {
-down();
-int number = link;
-fetching = number;
-Dataset copy = source.data().copy();
-boolean served = source.isRunning() && source.replication().isWaitingIn(request.epoch());
-boolean partial = copy.continues(me.data(), world().backlog());
-long millis = me.fetchMillis + (partial ? 2 * world().network.latency() : world().syncMillis());
-world().scheduler.in(millis, () -> me.receive(() -> fetched(number, request, served ? Optional.of(copy) : Optional.empty())));
-}
-return Optional.empty();
-}
+  Optional<String> fetch(Request.FetchStream request) {
+    DataServer source = world().server(request.from()).orElseThrow();
+    if (me.isPrimary() || !isWaitingIn(request.epoch()) || isUp() || isCutFrom(source)) {
+      return Optional.of("ERR cannot fetch");
+    }
+    if (fetching < 0) {
+      down();
+      int number = link;
+      fetching = number;
+      Dataset copy = source.data().copy();
+      boolean served = source.isRunning() && source.replication().isWaitingIn(request.epoch());
+      boolean partial = copy.continues(me.data(), world().backlog());
+      long millis =
+          me.fetchMillis + (partial ? 2 * world().network.latency() : world().syncMillis());
+      world()
+          .scheduler
+          .in(
+              millis,
+              () ->
+                  me.receive(
+                      () ->
+                          fetched(number, request, served ? Optional.of(copy) : Optional.empty())));
+    }
+    return Optional.empty();
+  }
 
-private boolean isWaitingIn(long epoch) {
-return me.fence.isUpIn(epoch) || me.participant.state().isWaitingIn(epoch);
-}
+  private boolean isWaitingIn(long epoch) {
+    return me.fence.isUpIn(epoch) || me.participant.state().isWaitingIn(epoch);
+  }
 
-private void fetched(int number, Request.FetchStream request, Optional<Dataset> served) {
-if (number != fetching) {
-return;
-}
-fetching = -1;
-Position wanted = new Position(request.history(), request.offset());
-served.ifPresent(copy -> {
-if (copy.continues(me.data(), Long.MAX_VALUE)) {
-adoptStreamOf(copy);
-me.data().catchUp(copy, copy.offset());
-} else if (new Position(copy.stream(), copy.offset()).covers(wanted)) {
-me.replace(copy);
-}
-});
-}
+  private void fetched(int number, Request.FetchStream request, Optional<Dataset> served) {
+    if (number != fetching) {
+      return;
+    }
+    fetching = -1;
+    Position wanted = new Position(request.history(), request.offset());
+    served.ifPresent(
+        copy -> {
+          if (copy.continues(me.data(), Long.MAX_VALUE)) {
+            adoptStreamOf(copy);
+            me.data().catchUp(copy, copy.offset());
+          } else if (new Position(copy.stream(), copy.offset()).covers(wanted)) {
+            me.replace(copy);
+          }
+        });
+  }
 
-private void adoptStreamOf(Dataset source) {
+  private void adoptStreamOf(Dataset source) {
     if (!source.stream().equals(me.data().stream())) {
-me.participant.leaveHistory();
-}
+      me.participant.leaveHistory();
+    }
     me.data().adoptStreamOf(source);
   }
 
   /** A new promise or term. Replies that wait stay, since the same master may win. */
-void closeLinks() {
-if (!me.isPrimary() && state != State.DOWN) {
-down();
-}
-disconnectFollowers();
-}
+  void closeLinks() {
+    if (!me.isPrimary() && state != State.DOWN) {
+      down();
+    }
+    disconnectFollowers();
+  }
 
-private void dropFollowers() {
-waiting.clear();
-disconnectFollowers();
-}
+  private void dropFollowers() {
+    waiting.clear();
+    disconnectFollowers();
+  }
 
-private void disconnectFollowers() {
+  private void disconnectFollowers() {
     for (Map.Entry<DataServer, Follower> entry : new ArrayList<>(followers.entrySet())) {
       DataServer replica = entry.getKey();
       int number = entry.getValue().link;
@@ -304,8 +321,8 @@ private void disconnectFollowers() {
       down();
       connect();
     } else if (state == State.UP) {
-acknowledge();
-me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
+      acknowledge();
+      me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     }
   }
 
@@ -323,7 +340,7 @@ me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     if (me.isSynchronous() && !source.isAlive()) {
       return; // The bundled server tries once a second.
     }
-    
+
     state = State.CONNECTING;
     heardAt = now();
     int number = ++link;
@@ -335,13 +352,13 @@ me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
   }
 
   /** The handshake: whether this replica hangs up on that server. */
-private boolean refuses(DataServer source) {
-Participant own = me.participant;
-refusesMaster = own.state().view().isPresent() && !source.participant.isManaged();
-return own.isManaged() && source.participant.led().filter(own.state()::mayFollow).isEmpty();
-}
+  private boolean refuses(DataServer source) {
+    Participant own = me.participant;
+    refusesMaster = own.state().view().isPresent() && !source.participant.isManaged();
+    return own.isManaged() && source.participant.led().filter(own.state()::mayFollow).isEmpty();
+  }
 
-private boolean isCutFrom(DataServer other) {
+  private boolean isCutFrom(DataServer other) {
     return world().network.isCut(me, other) || world().network.isCut(other, me);
   }
 
@@ -358,9 +375,10 @@ private boolean isCutFrom(DataServer other) {
     }
     boolean partial = me.data().continues(replica.data(), world().backlog());
     Follower follower = new Follower(number, now());
-follower.isAdmitted = me.isLeading() && replica.isSynchronous() && !replica.participant.isOldRelease;
-follower.memberId = replica.participant.state().id();
-followers.put(replica, follower);
+    follower.isAdmitted =
+        me.isLeading() && replica.isSynchronous() && !replica.participant.isOldRelease;
+    follower.memberId = replica.participant.state().id();
+    followers.put(replica, follower);
     if (partial) {
       long upTo = me.data().offset();
       String stream = me.data().stream();
@@ -418,13 +436,13 @@ followers.put(replica, follower);
 
   private void up(DataServer source) {
     state = State.UP;
-stored = Optional.empty();
-everUp = true;
-    
+    stored = Optional.empty();
+    everUp = true;
+
     heardAt = now();
     acknowledge();
     confirmTo(source);
-// What was written while the answer was on its way.
+    // What was written while the answer was on its way.
     source.replication().sendTo(me, link);
   }
 
@@ -473,32 +491,33 @@ everUp = true;
     }
     Dataset source = me.data();
     long upTo = source.offset();
-Follower follower = followers.get(replica);
-boolean isAdmitted = follower != null && follower.link == number && follower.isAdmitted;
-Optional<View> view = me.participant.led().filter(any -> isAdmitted);
-world()
+    Follower follower = followers.get(replica);
+    boolean isAdmitted = follower != null && follower.link == number && follower.isAdmitted;
+    Optional<View> view = me.participant.led().filter(any -> isAdmitted);
+    world()
         .scheduler
         .in(
             world().network.latency(),
             () -> replica.receive(() -> its.arrived(number, source, upTo, view)));
   }
 
-  private void arrived(int number, Dataset source, long upTo, Optional<View> view) { if (number != link || state != State.UP || !source.stream().equals(me.data().stream())) {
+  private void arrived(int number, Dataset source, long upTo, Optional<View> view) {
+    if (number != link || state != State.UP || !source.stream().equals(me.data().stream())) {
       return;
     }
     heardAt = now();
     boolean hasNews = upTo > me.data().offset();
-if (hasNews) {
-me.data().catchUp(source, upTo);
-spread();
-}
-// Arrivals may overtake each other here, which the bytes of a real stream cannot.
-if (view.isPresent() && stored.filter(own -> !view.get().isAfter(own)).isEmpty()) {
-me.participant.follow(view.get());
-stored = view;
-hasNews = true;
-}
-if (hasNews) {
+    if (hasNews) {
+      me.data().catchUp(source, upTo);
+      spread();
+    }
+    // Arrivals may overtake each other here, which the bytes of a real stream cannot.
+    if (view.isPresent() && stored.filter(own -> !view.get().isAfter(own)).isEmpty()) {
+      me.participant.follow(view.get());
+      stored = view;
+      hasNews = true;
+    }
+    if (hasNews) {
       me.follows().flatMap(world()::server).ifPresent(this::confirmTo);
     }
   }

@@ -1,21 +1,21 @@
 package io.sentinelha.core.sim.check;
 
-import io.sentinelha.quorum.view.Term;
-import java.util.Map;
-import java.util.HashMap;
-import io.sentinelha.core.sim.Violation;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.sim.DataServer;
 import io.sentinelha.core.sim.Dataset;
 import io.sentinelha.core.sim.Member;
 import io.sentinelha.core.sim.Observer;
+import io.sentinelha.core.sim.Violation;
 import io.sentinelha.core.sim.World;
+import io.sentinelha.quorum.view.Term;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -59,7 +59,7 @@ public final class Ledger implements Observer {
   private final List<Turn> turns = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();
   private final Map<String, Term> latestTerms = new HashMap<>();
-private int acknowledged;
+  private int acknowledged;
 
   public Ledger(World world) {
     this.world = world;
@@ -85,7 +85,7 @@ private int acknowledged;
 
   @Override
   public void promoted(DataServer node) {
-    
+
     add(node, node.strays());
   }
 
@@ -107,24 +107,27 @@ private int acknowledged;
   @Override
   public void replaced(DataServer node, Dataset before, Discard why) {
     losses.add(new Loss(node, node.isPrimary(), world.scheduler.now(), why, writesOf(before)));
+  }
+
+  /** G1 at the moment at which it matters: a new master has every acknowledged write. */
+  @Override
+  public void leads(DataServer node, Term term) {
+    if (!term.isAfter(latestTerms.getOrDefault(node.group, Term.NONE))) {
+      return; // A late LEAD of a term that has been superseded; it can confirm nothing.
     }
+    latestTerms.put(node.group, term);
+    BitSet held = writesOf(node.data());
+    for (int write = 1; write < known.length; write++) {
+      if (known[write] && !held.get(write) && takers[write].group.equals(node.group)) {
+        throw new Violation(
+            world,
+            "a new master has every acknowledged write",
+            node.describe() + " lacks " + write);
+      }
+    }
+  }
 
-/** G1 at the moment at which it matters: a new master has every acknowledged write. */
-@Override
-public void leads(DataServer node, Term term) {
-if (!term.isAfter(latestTerms.getOrDefault(node.group, Term.NONE))) {
-return; // A late LEAD of a term that has been superseded; it can confirm nothing.
-}
-latestTerms.put(node.group, term);
-BitSet held = writesOf(node.data());
-for (int write = 1; write < known.length; write++) {
-if (known[write] && !held.get(write) && takers[write].group.equals(node.group)) {
-throw new Violation(world, "a new master has every acknowledged write", node.describe() + " lacks " + write);
-}
-}
-}
-
-private BitSet writesOf(Dataset data) {
+  private BitSet writesOf(Dataset data) {
     BitSet writes = new BitSet(world.writes() + 1);
     data.mark(writes);
     return writes;

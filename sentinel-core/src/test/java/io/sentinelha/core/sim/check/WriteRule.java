@@ -22,12 +22,12 @@ public interface WriteRule {
   void check(World world, Ledger ledger);
 
   /** Replicas had every write before a client heard that it was taken. */
-private static void whatIsPromisedIsKept(World world, Ledger ledger) {
+  private static void whatIsPromisedIsKept(World world, Ledger ledger) {
     if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {
       return;
     }
     for (Ledger.Lost lost : ledger.close()) {
-      if (lost.takenBy().guard().isSynchronous() ) {
+      if (lost.takenBy().guard().isSynchronous()) {
         throw new Violation(world, "a lossless group loses no acknowledged write", lost.toString());
       }
     }
