@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.Hello;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -51,7 +52,7 @@ final class Conversation {
   private final Effect.Open order;
   private final Credentials credentials;
   private final LettuceLinks.Settings settings;
-  private final Links.Sink sink;
+  private final Consumer<Event> sink;
   private final Owner owner;
   private final Objections objections;
   private final RequestWriter writer;
@@ -67,7 +68,7 @@ final class Conversation {
       Effect.Open order,
       Credentials credentials,
       LettuceLinks.Settings settings,
-      Links.Sink sink,
+      Consumer<Event> sink,
       Objections objections,
       Owner owner) {
     this.order = order;
@@ -178,15 +179,12 @@ final class Conversation {
   }
 
   private void greet(Commands to) {
-    credentials
-        .password()
-        .ifPresent(
-            password -> {
-              credentials
-                  .user()
-                  .ifPresentOrElse(
-                      user -> to.forget("AUTH", user, password), () -> to.forget("AUTH", password));
-            });
+    Optional<String> password = credentials.password();
+    if (password.isPresent() && credentials.user().isPresent()) {
+      to.forget("AUTH", credentials.user().get(), password.get());
+    } else if (password.isPresent()) {
+      to.forget("AUTH", password.get());
+    }
     String purpose = order.kind() == ChannelKind.COMMAND ? "cmd" : "pubsub";
     String id = settings.myId().substring(0, ID_CHARACTERS_IN_NAME);
     to.forget("CLIENT", "SETNAME", "sentinel-" + id + "-" + purpose);

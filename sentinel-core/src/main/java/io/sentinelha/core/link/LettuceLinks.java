@@ -42,10 +42,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Links by Lettuce: one client with one set of resources for all of them, no reconnecting, nothing
- * queued while disconnected, RESP2 and nothing said that the engine did not order.
+ * Carries out the engine's orders about connections. Orders are given by one thread and never
+ * block; outcomes are reported as events, from any thread. Failures are reported, not thrown.
+ *
+ * <p>One Lettuce client with one set of resources serves all links: no reconnecting, nothing queued
+ * while disconnected, RESP2, and nothing is sent that the engine did not order.
  */
-public final class LettuceLinks implements Links {
+public final class LettuceLinks implements AutoCloseable {
 
   /**
    * What the links need to know of the supervisor.
@@ -78,7 +81,7 @@ public final class LettuceLinks implements Links {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private final Settings settings;
-  private final Sink sink;
+  private final Consumer<Event> sink;
   private final Wiring wiring;
   private final ClientResources resources;
   private final RedisClient client;
@@ -90,7 +93,8 @@ public final class LettuceLinks implements Links {
       new ConcurrentHashMap<>();
   private final Conversation.Owner owner = new Keeper();
 
-  public LettuceLinks(Settings settings, Sink sink) {
+  /** The sink receives all outcomes, and must return at once. */
+  public LettuceLinks(Settings settings, Consumer<Event> sink) {
     this.settings = settings;
     this.sink = sink;
     this.wiring = new Wiring(settings.sourceAddress(), settings.tls().isPresent());
@@ -132,10 +136,9 @@ public final class LettuceLinks implements Links {
   }
 
   /**
-   * Connects to a socket of our own. The first connection loads a thousand classes, which on a busy
-   * machine takes longer than a primary may be silent.
+   * Call once before the first order. Connects to a socket of our own: the first connection loads a
+   * thousand classes, which on a busy machine takes longer than a primary may be silent.
    */
-  @Override
   public void warmUp() {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket nobody = new ServerSocket(0, 1, loopback)) {
@@ -157,7 +160,6 @@ public final class LettuceLinks implements Links {
     return objections.standing();
   }
 
-  @Override
   public void open(Effect.Open order) {
     Key key = new Key(order.link(), order.kind());
     Credentials credentials = credentials(order);
@@ -256,7 +258,6 @@ public final class LettuceLinks implements Links {
         : order.credentials();
   }
 
-  @Override
   public void close(Effect.Close order) {
     Conversation conversation = conversations.get(new Key(order.link(), order.kind()));
     if (conversation != null && conversation.order().attempt() == order.attempt()) {
@@ -264,7 +265,6 @@ public final class LettuceLinks implements Links {
     }
   }
 
-  @Override
   public void send(Effect.Send order) {
     Conversation conversation = conversations.get(new Key(order.link(), ChannelKind.COMMAND));
     if (conversation != null && conversation.order().attempt() == order.attempt()) {
@@ -272,7 +272,6 @@ public final class LettuceLinks implements Links {
     }
   }
 
-  @Override
   public void lookUp(Effect.LookUp order) {
     lookups.tell(order.name());
   }
@@ -282,7 +281,10 @@ public final class LettuceLinks implements Links {
     lookups.find(name).thenAccept(then);
   }
 
-  @Override
+  /**
+   * Calls back when everything that was ordered so far has been sent, and everything that had been
+   * received by then has been reported.
+   */
   public void sound(Runnable back) {
     List<EventLoop> loops = List.copyOf(wiring.loops());
     AtomicInteger missing = new AtomicInteger(loops.size());
@@ -304,6 +306,7 @@ public final class LettuceLinks implements Links {
     }
   }
 
+  /** Closes all connections within a second. */
   @Override
   public void close() {
     lookups.close();

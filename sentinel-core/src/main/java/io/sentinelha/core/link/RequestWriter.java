@@ -27,7 +27,7 @@ final class RequestWriter {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
-  private final Links.Sink sink;
+  private final Consumer<Event> sink;
   private final Objections objections;
 
   /** A change of role in a transaction, from when it is sent until it is known not to be spoilt. */
@@ -36,7 +36,7 @@ final class RequestWriter {
   /**
    * @param objections told of answers to PING that are no sign of life
    */
-  RequestWriter(Links.Sink sink, Objections objections) {
+  RequestWriter(Consumer<Event> sink, Objections objections) {
     this.sink = sink;
     this.objections = objections;
   }
