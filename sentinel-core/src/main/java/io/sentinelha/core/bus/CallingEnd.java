@@ -1,10 +1,13 @@
 package io.sentinelha.core.bus;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.sentinelha.core.cluster.Hmac;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +64,7 @@ final class CallingEnd extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    byte[] bytes = Frames.bytes(frame);
+    byte[] bytes = ByteBufUtil.getBytes(frame);
     if (isOver) {
       return;
     }
@@ -87,7 +90,7 @@ final class CallingEnd extends SimpleChannelInboundHandler<ByteBuf> {
     }
     byte[] said = Arrays.copyOf(bytes, length);
     byte[] shown = Arrays.copyOfRange(bytes, length, bytes.length);
-    if (!Proof.isEqual(shown, proof.ofListener(said))) {
+    if (!MessageDigest.isEqual(shown, proof.ofListener(said))) {
       fail(context, place.unproved());
       return;
     }

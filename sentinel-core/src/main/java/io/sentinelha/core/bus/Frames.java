@@ -52,11 +52,4 @@ final class Frames extends ByteToMessageDecoder {
     }
     return frame;
   }
-
-  /** What is in a frame; it is released by whoever was given it. */
-  static byte[] bytes(ByteBuf frame) {
-    byte[] bytes = new byte[frame.readableBytes()];
-    frame.readBytes(bytes);
-    return bytes;
-  }
 }

@@ -38,9 +38,4 @@ record Limits(
           Duration.ofSeconds(5),
           64,
           2 * LONGEST_MESSAGE);
-
-  /** How long the other end of a connection may be silent. */
-  Duration silence() {
-    return keepAlive.multipliedBy(silentTurns);
-  }
 }

@@ -1,12 +1,14 @@
 package io.sentinelha.core.bus;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.sentinelha.core.bus.Refusals.Reason;
 import io.sentinelha.quorum.roster.NodeName;
+import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.Function;
@@ -45,7 +47,7 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
-    byte[] bytes = Frames.bytes(frame);
+    byte[] bytes = ByteBufUtil.getBytes(frame);
     if (isOver) {
       return;
     }
@@ -65,7 +67,7 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   private void prove(ChannelHandlerContext context, Greeting greeting, Proof proof, byte[] shown) {
-    if (!Proof.isEqual(shown, proof.ofCaller())) {
+    if (!MessageDigest.isEqual(shown, proof.ofCaller())) {
       context.writeAndFlush(Frames.of(context, Verdict.REFUSED), context.voidPromise());
       refuse(context, Reason.SECRET, "it says that it is " + greeting.from());
       return;

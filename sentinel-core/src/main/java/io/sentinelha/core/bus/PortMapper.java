@@ -43,17 +43,8 @@ final class PortMapper implements AutoCloseable {
   private static final Set<String> WITH_LOOPBACK = Set.of("*", "0.0.0.0", LOOPBACK, "localhost");
 
   /** A registered name. Its attributes are given out as they came. */
-  private static final class Entry {
-    private final int port;
-    private final byte[] attributes;
-    private final Channel channel;
-
-    private Entry(int port, byte[] attributes, Channel channel) {
-      this.port = port;
-      this.attributes = attributes;
-      this.channel = channel;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  private record Entry(int port, byte[] attributes, Channel channel) {}
 
   private final Map<String, Entry> entries = new HashMap<>(); // On the group's only thread.
   private final ChannelGroup connections;

@@ -1,8 +1,8 @@
 package io.sentinelha.core.bus;
 
+import io.sentinelha.core.cluster.Hmac;
 import io.sentinelha.core.cluster.Secret;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import javax.crypto.Mac;
 
 /**
@@ -49,11 +49,6 @@ final class Proof {
   /** For frames from the listener to the caller. */
   Seal fromListener() {
     return new Seal(by("from listener"));
-  }
-
-  /** Compares in a time that does not tell how much is right. */
-  static boolean isEqual(byte[] shown, byte[] expected) {
-    return MessageDigest.isEqual(shown, expected);
   }
 
   private byte[] by(String purpose, byte... more) {

@@ -2,6 +2,8 @@ package io.sentinelha.core.bus;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.sentinelha.core.cluster.Hmac;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import javax.crypto.Mac;
@@ -55,7 +57,7 @@ final class Seal {
     byte[] expected = head();
     mac.update(expected);
     boolean fits =
-        MessageDigest.isEqual(Frames.bytes(frame), mac.doFinal(message))
+        MessageDigest.isEqual(ByteBufUtil.getBytes(frame), mac.doFinal(message))
             && MessageDigest.isEqual(head, expected);
     return fits ? message : null;
   }

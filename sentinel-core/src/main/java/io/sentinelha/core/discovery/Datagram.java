@@ -1,14 +1,12 @@
 package io.sentinelha.core.discovery;
 
+import io.sentinelha.core.cluster.Hmac;
 import io.sentinelha.quorum.roster.NodeName;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What nodes say to each other in a multicast group.
@@ -58,7 +56,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
   static final class Codec {
 
     private final byte[] cluster;
-    private final SecretKeySpec key;
+    private final byte[] key;
 
     /** The secret is not used as it is: nothing sealed here is valid anywhere else. */
     Codec(String cluster, byte[] secret) {
@@ -68,9 +66,8 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
             "the cluster's name is longer than " + LONGEST_CLUSTER + " bytes");
       }
       byte[] purpose = "multicast discovery:".getBytes(StandardCharsets.UTF_8);
-      byte[] both = Arrays.copyOf(purpose, purpose.length + secret.length);
-      System.arraycopy(secret, 0, both, purpose.length, secret.length);
-      this.key = new SecretKeySpec(both, "HmacSHA256");
+      this.key =
+          ByteBuffer.allocate(purpose.length + secret.length).put(purpose).put(secret).array();
     }
 
     byte[] write(Datagram datagram) {
@@ -125,13 +122,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
     }
 
     private byte[] seal(byte[] content) {
-      try {
-        Mac mac = Mac.getInstance("HmacSHA256"); // Every Java has it.
-        mac.init(key);
-        return mac.doFinal(content);
-      } catch (GeneralSecurityException e) {
-        throw new IllegalStateException(e);
-      }
+      return Hmac.by(key).doFinal(content);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.recorder;
 
+import io.sentinelha.core.cluster.Hmac;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.NodeInfo;
@@ -8,8 +9,6 @@ import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SettingOptions;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.resp.ByteText;
-import java.security.InvalidKeyException;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Takes out what must not be recorded, or need not be.
@@ -30,7 +28,6 @@ import javax.crypto.spec.SecretKeySpec;
 final class Redaction {
 
   private static final String MARK = "redacted:";
-  private static final String ALGORITHM = "HmacSHA256";
   private static final int MARK_BYTES = 8;
 
   private static final int MOST_REMEMBERED = 1_000;
@@ -44,13 +41,7 @@ final class Redaction {
 
   /** For a recording: passwords become marks. */
   static Redaction with(byte[] key) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(new SecretKeySpec(key, ALGORITHM));
-      return new Redaction(Optional.of(mac));
-    } catch (NoSuchAlgorithmException | InvalidKeyException e) {
-      throw new IllegalStateException("every Java runtime has " + ALGORITHM, e);
-    }
+    return new Redaction(Optional.of(Hmac.by(key)));
   }
 
   /** For a replay: passwords are marks already. */

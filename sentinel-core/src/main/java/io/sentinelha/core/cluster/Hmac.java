@@ -1,13 +1,13 @@
-package io.sentinelha.core.bus;
+package io.sentinelha.core.cluster;
 
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** HMAC-SHA256, which every Java has. */
-final class Hmac {
+public final class Hmac {
 
-  static final int LENGTH = 32;
+  public static final int LENGTH = 32;
 
   private static final String NAME = "HmacSHA256";
 
@@ -18,7 +18,7 @@ final class Hmac {
    *
    * @param key at least a byte
    */
-  static Mac by(byte[] key) {
+  public static Mac by(byte[] key) {
     try {
       Mac mac = Mac.getInstance(NAME);
       mac.init(new SecretKeySpec(key, NAME));
