@@ -1,5 +1,7 @@
 package io.sentinelha.core.history;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -59,15 +60,11 @@ public final class FailoverHistory implements AutoCloseable {
 
   private final Thread thread = new Thread(this::run, "failover-history");
 
-  private final Lock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private final Map<String, Told> waiting = new LinkedHashMap<>();
   private boolean isUnsaved;
   private boolean closed;
 
-  /**
-   * Held for one account at a time, and taken before {@link #lock}. Fair, or readers would wait.
-   */
+  /** Held for one account at a time, and taken before the monitor. Fair, or readers would wait. */
   private final Lock rendering = new ReentrantLock(true);
 
   /** Oldest first; used with {@link #rendering} from the start on. */
@@ -129,15 +126,10 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   /** Remembers an account, in place of an earlier one of the same attempt. Returns at once. */
-  public void take(Account account) {
-    lock.lock();
-    try {
-      waiting.put(account.id(), new Told(account, offset.getAsLong()));
-      isUnsaved = true;
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void take(Account account) {
+    waiting.put(account.id(), new Told(account, offset.getAsLong()));
+    isUnsaved = true;
+    notifyAll();
   }
 
   /** Summaries of one primary's last attempts, the newest first. */
@@ -180,19 +172,14 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   /** False when closed and all is saved. */
-  private boolean awaitNews() throws InterruptedException {
-    lock.lock();
-    try {
-      while (!isUnsaved && !closed) {
-        changed.await();
-      }
-      rest();
-      boolean hasNews = isUnsaved;
-      isUnsaved = false;
-      return hasNews;
-    } finally {
-      lock.unlock();
+  private synchronized boolean awaitNews() throws InterruptedException {
+    while (!isUnsaved && !closed) {
+      wait();
     }
+    rest();
+    boolean hasNews = isUnsaved;
+    isUnsaved = false;
+    return hasNews;
   }
 
   /** All entries, when at most so many of the accounts that wait have been added. */
@@ -221,13 +208,8 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  private Optional<Told> withdrawOldest() {
-    lock.lock();
-    try {
-      return waiting.keySet().stream().findFirst().map(waiting::remove);
-    } finally {
-      lock.unlock();
-    }
+  private synchronized Optional<Told> withdrawOldest() {
+    return waiting.keySet().stream().findFirst().map(waiting::remove);
   }
 
   /** An attempt keeps its place, whatever more is told of it. */
@@ -296,36 +278,30 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   private static byte[] content(List<Entry> all) {
-    StringBuilder text = new StringBuilder("{\"version\":").append(VERSION);
-    text.append(",\"").append(ACCOUNTS).append("\":[\n");
-    String separator = "";
-    for (Entry entry : all) {
-      text.append(separator).append(entry.json());
-      separator = ",\n";
-    }
-    return text.append("\n]}\n").toString().getBytes(StandardCharsets.UTF_8);
+    String head = "{\"version\":" + VERSION + ",\"" + ACCOUNTS + "\":[\n";
+    return all.stream()
+        .map(Entry::json)
+        .collect(joining(",\n", head, "\n]}\n"))
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   /**
    * Leaves processors and disk to the failover that is being told of, for which clients wait. A
-   * thousand primaries that die together are a few writes then, too. Called with the lock.
+   * thousand primaries that die together are a few writes then, too. Called with the monitor.
    */
   private void rest() throws InterruptedException {
-    long left = TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
-    while (!closed && left > 0) {
-      left = changed.awaitNanos(left);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
+    while (!closed && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
   }
 
   /** Writes what waits and ends; gives up after a fifth of a second. */
   @Override
   public void close() {
-    lock.lock();
-    try {
+    synchronized (this) {
       closed = true;
-      changed.signal();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     try {
       thread.join(LONGEST_END_MILLIS);

@@ -4,6 +4,7 @@ import io.sentinelha.quorum.roster.Saved;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Saves on a thread of its own; of several states that wait, the last one is enough. */
 final class Keeper implements AutoCloseable {
@@ -33,20 +34,14 @@ final class Keeper implements AutoCloseable {
     thread.start();
   }
 
-  void save(long version, Saved state) {
-    synchronized (waiting) {
-      waiting.set(new Order(version, state));
-      waiting.notifyAll();
-    }
+  synchronized void save(long version, Saved state) {
+    waiting.set(new Order(version, state));
+    notifyAll();
   }
 
   private void run() {
     try {
-      while (true) {
-        Order order = next();
-        if (order == null) {
-          return;
-        }
+      for (Order order = next(); order != null; order = next()) {
         try {
           file.write(order.state());
           outcome.accept(order.version(), "");
@@ -64,21 +59,19 @@ final class Keeper implements AutoCloseable {
     }
   }
 
-  private @org.jspecify.annotations.Nullable Order next() throws InterruptedException {
-    synchronized (waiting) {
-      while (waiting.get() == null && !closed) {
-        waiting.wait();
-      }
-      return waiting.getAndSet(null);
+  private synchronized @Nullable Order next() throws InterruptedException {
+    while (waiting.get() == null && !closed) {
+      wait();
     }
+    return waiting.getAndSet(null);
   }
 
   /** Saves what waits and ends; gives up after half a second. */
   @Override
   public void close() {
-    synchronized (waiting) {
+    synchronized (this) {
       closed = true;
-      waiting.notifyAll();
+      notifyAll();
     }
     try {
       thread.join(LAST_SAVE_MILLIS);

@@ -51,11 +51,11 @@ final class SegmentWriter {
   private void write(List<Spool.Part> parts) throws IOException {
     ByteArrayOutputStream together = new ByteArrayOutputStream();
     for (Spool.Part part : parts) {
-      if (part.beginsSegment) {
+      if (part.beginsSegment()) {
         write(together);
         folder.begin();
       }
-      together.writeBytes(part.bytes);
+      together.writeBytes(part.bytes());
     }
     write(together);
   }

@@ -3,9 +3,6 @@ package io.sentinelha.core.recorder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * What is recorded and not yet written. The engine's thread puts in without waiting for the disk;
@@ -14,21 +11,12 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Spool {
 
   /** Bytes that belong behind each other; nobody changes them any more. */
-  static final class Part {
-    final boolean beginsSegment;
-    final byte[] bytes;
-
-    Part(boolean beginsSegment, byte[] bytes) {
-      this.beginsSegment = beginsSegment;
-      this.bytes = bytes;
-    }
-  }
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Part(boolean beginsSegment, byte[] bytes) {}
 
   private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final long limit;
-  private final Lock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
   private List<Part> waiting = new ArrayList<>();
   private long size;
   private boolean closed;
@@ -41,78 +29,48 @@ final class Spool {
   }
 
   /** Whether a segment can be begun: at most half of the room is taken. */
-  boolean hasRoom() {
-    lock.lock();
-    try {
-      return !closed && size <= limit / 2;
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean hasRoom() {
+    return !closed && size <= limit / 2;
   }
 
   /** Takes a part, unless there is no room for it or nothing is taken any more. */
-  boolean offer(Part part) {
-    lock.lock();
-    try {
-      boolean fits = size == 0 || size + part.bytes.length <= limit;
-      if (closed || !fits) {
-        return false;
-      }
-      waiting.add(part);
-      size += part.bytes.length;
-      if (size > limit / 4) {
-        changed.signal();
-      }
-      return true;
-    } finally {
-      lock.unlock();
+  synchronized boolean offer(Part part) {
+    boolean fits = size == 0 || size + part.bytes.length <= limit;
+    if (closed || !fits) {
+      return false;
     }
+    waiting.add(part);
+    size += part.bytes.length;
+    if (size > limit / 4) {
+      notifyAll();
+    }
+    return true;
   }
 
   /** What waits; after a while, if there is nothing, nothing. */
-  List<Part> take() throws InterruptedException {
-    lock.lock();
-    try {
-      long left = PERIOD_NANOS;
-      while (!closed && size <= limit / 4 && left > 0) {
-        left = changed.awaitNanos(left);
-      }
-      List<Part> taken = waiting;
-      waiting = new ArrayList<>();
-      size = 0;
-      return taken;
-    } finally {
-      lock.unlock();
+  synchronized List<Part> take() throws InterruptedException {
+    long end = System.nanoTime() + PERIOD_NANOS;
+    while (!closed && size <= limit / 4 && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
+    List<Part> taken = waiting;
+    waiting = new ArrayList<>();
+    size = 0;
+    return taken;
   }
 
   /** Takes nothing more. */
-  void close() {
-    lock.lock();
-    try {
-      closed = true;
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  synchronized void close() {
+    closed = true;
+    notifyAll();
   }
 
-  boolean isClosed() {
-    lock.lock();
-    try {
-      return closed;
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean isClosed() {
+    return closed;
   }
 
   /** Whether nothing waits and nothing will come. */
-  boolean isDone() {
-    lock.lock();
-    try {
-      return closed && waiting.isEmpty();
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean isDone() {
+    return closed && waiting.isEmpty();
   }
 }

@@ -3,9 +3,7 @@ package io.sentinelha.core.state;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import java.io.IOException;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +32,6 @@ public final class StateSaver implements AutoCloseable {
   private final Observer observer;
   private final Thread thread;
 
-  private final Lock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
-  private final Condition resting = lock.newCondition();
   private Effect.@Nullable Save waiting;
   private boolean closed;
 
@@ -54,14 +49,9 @@ public final class StateSaver implements AutoCloseable {
     thread.start();
   }
 
-  public void save(Effect.Save order) {
-    lock.lock();
-    try {
-      waiting = order;
-      changed.signal();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized void save(Effect.Save order) {
+    waiting = order;
+    notifyAll();
   }
 
   private void run() {
@@ -82,34 +72,24 @@ public final class StateSaver implements AutoCloseable {
    * Saves that take long leave half of the time to others: what is ordered meanwhile becomes one
    * save, instead of one for each of hundreds of votes.
    */
-  private void rest(long nanos) throws InterruptedException {
+  private synchronized void rest(long nanos) throws InterruptedException {
     if (nanos < SHORT_SAVE_NANOS) {
       return;
     }
-    lock.lock();
-    try {
-      long left = Math.min(nanos, LONGEST_REST_NANOS);
-      while (left > 0 && !closed) {
-        left = resting.awaitNanos(left);
-      }
-    } finally {
-      lock.unlock();
+    long end = System.nanoTime() + Math.min(nanos, LONGEST_REST_NANOS);
+    while (!closed && end - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
   }
 
   /** The next order; null when closed and nothing waits. */
-  private Effect.@Nullable Save next() throws InterruptedException {
-    lock.lock();
-    try {
-      while (waiting == null && !closed) {
-        changed.await();
-      }
-      Effect.Save order = waiting;
-      waiting = null;
-      return order;
-    } finally {
-      lock.unlock();
+  private synchronized Effect.@Nullable Save next() throws InterruptedException {
+    while (waiting == null && !closed) {
+      wait();
     }
+    Effect.Save order = waiting;
+    waiting = null;
+    return order;
   }
 
   private void carryOut(Effect.Save order) {
@@ -127,13 +107,9 @@ public final class StateSaver implements AutoCloseable {
   /** Carries out the order that waits, if any, and ends; gives up after half a second. */
   @Override
   public void close() {
-    lock.lock();
-    try {
+    synchronized (this) {
       closed = true;
-      changed.signal();
-      resting.signal();
-    } finally {
-      lock.unlock();
+      notifyAll();
     }
     try {
       thread.join(LONGEST_LAST_SAVE_MILLIS);
