@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.quorum.roster.ClusterNode;
@@ -32,9 +33,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /**
  * A supervisor's part in its cluster. Lives on the engine's thread, so that a vote and a change of
@@ -57,17 +61,8 @@ public final class Membership implements AutoCloseable {
     /** The engine's present epoch. On its thread only. */
     Epoch epoch();
 
-    /** Whether the engine has an election or a failover under way. */
-    boolean isFailingOver();
-
     /** What the engine watches now. */
     Collection<PrimaryView> primaries();
-
-    /** The most votes that any master's quorum asks for. */
-    int highestQuorum();
-
-    /** The ids of supervisors that are seen and vote without any list. */
-    Set<String> plainVoters();
 
     /** Where clients and peers are told that this supervisor is. */
     Endpoint address();
@@ -113,7 +108,7 @@ public final class Membership implements AutoCloseable {
       ClusterSettings settings,
       DurableState state,
       ClusterFile file,
-      BusFactory buses,
+      Function<Bus.Owner, Bus> buses,
       io.sentinelha.core.discovery.Finder finder,
       RandomGenerator random,
       LongSupplier clock,
@@ -130,7 +125,7 @@ public final class Membership implements AutoCloseable {
         new ClusterNode(self, rules(settings), before, new Around(), random, clock.getAsLong());
     this.saved = before;
     this.status = node.status();
-    this.bus = buses.create(new Ear());
+    this.bus = buses.apply(new Ear());
     this.post = new Post(bus::send, bus::forget);
     this.keeper = new Keeper(file, this::saved);
     this.seeker =
@@ -138,12 +133,6 @@ public final class Membership implements AutoCloseable {
             finder,
             settings.retry(),
             names -> act(cluster -> cluster.found(clock.getAsLong(), names)));
-  }
-
-  /** Makes the bus for its owner. */
-  @FunctionalInterface
-  public interface BusFactory {
-    Bus create(Bus.Owner owner);
   }
 
   private static Rules rules(ClusterSettings s) {
@@ -192,10 +181,19 @@ public final class Membership implements AutoCloseable {
         cluster -> {
           cluster.tick(clock.getAsLong());
           if (++ticks % TICKS_PER_LOOK == 0) {
-            cluster.met(clock.getAsLong(), host.plainVoters());
+            cluster.met(clock.getAsLong(), plainVoters());
             post.dropIdle(clock.getAsLong());
           }
         });
+  }
+
+  /** The ids of supervisors that are seen and vote without any list. */
+  private Set<String> plainVoters() {
+    return host.primaries().stream()
+        .flatMap(primary -> primary.peers().stream())
+        .filter(peer -> peer.isPlain() && !peer.isDown())
+        .map(PeerView::runId)
+        .collect(Collectors.toSet());
   }
 
   public ClusterSettings settings() {
@@ -356,18 +354,13 @@ public final class Membership implements AutoCloseable {
     command(then, (cluster, id) -> cluster.share(clock.getAsLong(), id, texts));
   }
 
-  private void command(Consumer<Outcome> then, Command command) {
+  private void command(Consumer<Outcome> then, ObjLongConsumer<ClusterNode> command) {
     act(
         cluster -> {
           long id = ++lastCommand;
           commands.put(id, then);
-          command.give(cluster, id);
+          command.accept(cluster, id);
         });
-  }
-
-  @FunctionalInterface
-  private interface Command {
-    void give(ClusterNode cluster, long id);
   }
 
   @Override
@@ -405,12 +398,15 @@ public final class Membership implements AutoCloseable {
 
     @Override
     public boolean isFailingOver() {
-      return host.isFailingOver();
+      return host.primaries().stream().anyMatch(PrimaryView::isFailingOver);
     }
 
     @Override
     public int highestQuorum() {
-      return host.highestQuorum();
+      return host.primaries().stream()
+          .mapToInt(primary -> primary.settings().quorum())
+          .max()
+          .orElse(1);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.bus.Bus;
 import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.config.ConfigFile;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.discovery.Finder;
 import io.sentinelha.core.engine.Endpoint;
@@ -18,11 +19,9 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 
 /** Wires a supervisor's part in its cluster to the engine, the disk and the other members. */
 final class ClusterHost implements Membership.Host {
@@ -59,12 +58,12 @@ final class ClusterHost implements Membership.Host {
    *
    * @throws IOException if the file of the members is damaged
    */
-  Membership membership(ConfigStore store, Optional<TlsFiles> tls, LongSupplier clock)
+  Membership membership(ConfigFile file, Optional<TlsFiles> tls, LongSupplier clock)
       throws IOException {
     return new Membership(
         cluster,
-        store.config().state(),
-        new ClusterFile(store.cluster()),
+        file.config().state(),
+        new ClusterFile(file.cluster()),
         owner -> new Bus(cluster, settings.listen().bind(), tls, owner),
         Finder.of(cluster),
         new SecureRandom(),
@@ -88,31 +87,8 @@ final class ClusterHost implements Membership.Host {
   }
 
   @Override
-  public boolean isFailingOver() {
-    return loop.view().primaries().values().stream()
-        .anyMatch(SupervisorView.PrimaryView::isFailingOver);
-  }
-
-  @Override
   public Collection<SupervisorView.PrimaryView> primaries() {
     return loop.view().primaries().values();
-  }
-
-  @Override
-  public int highestQuorum() {
-    return loop.view().primaries().values().stream()
-        .mapToInt(primary -> primary.settings().quorum())
-        .max()
-        .orElse(1);
-  }
-
-  @Override
-  public Set<String> plainVoters() {
-    return loop.view().primaries().values().stream()
-        .flatMap(primary -> primary.peers().stream())
-        .filter(peer -> peer.isPlain() && !peer.isDown())
-        .map(SupervisorView.PeerView::runId)
-        .collect(Collectors.toSet());
   }
 
   @Override

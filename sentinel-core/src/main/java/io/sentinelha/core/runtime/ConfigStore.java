@@ -1,15 +1,11 @@
 package io.sentinelha.core.runtime;
 
 import io.sentinelha.core.config.ConfigFile;
-import io.sentinelha.core.config.OwnFile;
 import io.sentinelha.core.config.SaveResult;
-import io.sentinelha.core.config.SentinelConfig;
-import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.state.StateStore;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,25 +19,8 @@ final class ConfigStore implements StateStore {
     this.file = file;
   }
 
-  OwnFile history() {
-    return file.history();
-  }
-
-  OwnFile cluster() {
-    return file.cluster();
-  }
-
-  SentinelConfig config() {
-    return file.config();
-  }
-
-  String path() {
-    return file.name();
-  }
-
-  /** Takes effect with the next save. */
-  void setLogLevel(LogLevel level) {
-    changed.put("loglevel", List.of(List.of(word(level))));
+  ConfigFile file() {
+    return file;
   }
 
   /** Takes effect with the next save. */
@@ -64,14 +43,6 @@ final class ConfigStore implements StateStore {
     if (!result.isSaved()) {
       throw new IOException(result.toString());
     }
-  }
-
-  static String word(LogLevel level) {
-    return level.name().toLowerCase(Locale.ROOT);
-  }
-
-  static LogLevel level(String word) {
-    return LogLevel.valueOf(word.toUpperCase(Locale.ROOT));
   }
 
   @Override

@@ -31,13 +31,11 @@ record EngineControls(Orders orders) implements Controls {
 
   private CompletableFuture<Optional<String>> place(LongFunction<Event> order) {
     CompletableFuture<Optional<String>> end = new CompletableFuture<>();
-    orders.place(
-        order,
-        reply ->
-            end.complete(
-                reply instanceof Reply.Refused refused
-                    ? Optional.of(refused.text())
-                    : Optional.empty()));
+    orders.place(order, reply -> end.complete(refusal(reply)));
     return end;
+  }
+
+  static Optional<String> refusal(Reply reply) {
+    return reply instanceof Reply.Refused refused ? Optional.of(refused.text()) : Optional.empty();
   }
 }

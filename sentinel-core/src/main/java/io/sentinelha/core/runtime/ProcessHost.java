@@ -6,6 +6,7 @@ import io.sentinelha.core.config.Program;
 import io.sentinelha.core.config.ServerSettings;
 import io.sentinelha.core.link.LettuceLinks;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ final class ProcessHost implements Host {
       Scripts scripts,
       Supplier<Listener> listener,
       Supplier<LettuceLinks> links) {
-    this.settings = store.config().server();
+    this.settings = store.file().config().server();
     this.owner = owner;
     this.store = store;
     this.clock = clock;
@@ -63,7 +64,7 @@ final class ProcessHost implements Host {
 
   @Override
   public String configFile() {
-    return store.path();
+    return store.file().name();
   }
 
   @Override
@@ -73,13 +74,13 @@ final class ProcessHost implements Host {
 
   @Override
   public String logLevel() {
-    return ConfigStore.word(level);
+    return level.name().toLowerCase(Locale.ROOT);
   }
 
   @Override
   public void setLogLevel(String word) {
-    level = ConfigStore.level(word);
-    store.setLogLevel(level);
+    level = ServerSettings.LogLevel.valueOf(word.toUpperCase(Locale.ROOT));
+    store.setLine("loglevel", logLevel());
     owner.logLevel().accept(level);
   }
 
@@ -90,12 +91,12 @@ final class ProcessHost implements Host {
 
   @Override
   public boolean keepsScripts() {
-    return store.config().denyScriptsReconfig();
+    return store.file().config().denyScriptsReconfig();
   }
 
   @Override
   public boolean canRun(String path) {
-    return Program.canRun(store.config().server().daemon().directory(), path);
+    return Program.canRun(settings.daemon().directory(), path);
   }
 
   @Override

@@ -121,10 +121,10 @@ public final class Supervisor implements AutoCloseable {
     this.saver = new StateSaver(store, this::post, observer::onSave);
     this.history =
         new FailoverHistory(
-            new HistoryStore(store.history()),
+            new HistoryStore(file.history()),
             () -> System.currentTimeMillis() - clock.millis(),
             FailoverHistory.Bounds.DEFAULT);
-    this.selfCheck = new SelfCheck(config, store.history().folder());
+    this.selfCheck = new SelfCheck(config, file.history().folder());
     this.overview =
         new LiveOverview(this::view, clock::millis, this::post, history, this::surroundings);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
@@ -161,7 +161,7 @@ public final class Supervisor implements AutoCloseable {
             ? Optional.empty()
             : Optional.of(
                 new ClusterHost(settings, engine, loop, links::lookUp, this::announce)
-                    .membership(store, listener.tls(), clock::millis));
+                    .membership(file, listener.tls(), clock::millis));
     this.agreement = membership.map(m -> new ClusterOrders(m, engine::view, this::post));
   }
 
@@ -279,7 +279,7 @@ public final class Supervisor implements AutoCloseable {
         new EngineOrders(),
         new ProcessHost(owner, store, clock, scripts, () -> listener, () -> links),
         overview,
-        this::membership);
+        () -> membership);
   }
 
   /** Saves users with everything else. */
@@ -289,13 +289,7 @@ public final class Supervisor implements AutoCloseable {
     public void keep(Consumer<Optional<String>> then) {
       store.setUsers(listener.server().acl().definitions());
       new EngineOrders()
-          .place(
-              Event.FlushConfig::new,
-              reply ->
-                  then.accept(
-                      reply instanceof Reply.Refused refused
-                          ? Optional.of(refused.text())
-                          : Optional.empty()));
+          .place(Event.FlushConfig::new, reply -> then.accept(EngineControls.refusal(reply)));
     }
 
     @Override
@@ -312,7 +306,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   public SentinelConfig config() {
-    return store.config();
+    return store.file().config();
   }
 
   /** The last published view. */
@@ -344,11 +338,6 @@ public final class Supervisor implements AutoCloseable {
   /** How new connections of clients are encrypted; only with a {@code tls-port}. */
   public SslContext tlsContext() {
     return listener.tlsContext();
-  }
-
-  /** This supervisor's part in its cluster; empty when it has no list of members. */
-  private Optional<Membership> membership() {
-    return membership;
   }
 
   /** The clock of the view's moments, in milliseconds. */
