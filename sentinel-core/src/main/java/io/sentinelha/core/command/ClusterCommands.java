@@ -6,6 +6,7 @@ import io.sentinelha.quorum.roster.Member;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Refusal;
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Deferred;
@@ -30,27 +31,22 @@ final class ClusterCommands {
 
   void handle(Call call) {
     Args words = call.args();
-    Optional<Membership> found = membership.get();
-    if (found.isEmpty()) {
-      call.reply().error(NONE);
-      return;
-    }
-    Membership cluster = found.get();
+    Membership cluster = membership.get().orElseThrow(() -> CommandError.of(NONE));
     boolean force = words.is(words.count() - 1, "force");
     int given = words.count() - 3 - (force ? 1 : 0);
     if (words.is(2, "status") && words.count() == 3) {
       status(call.reply(), cluster.status());
     } else if (words.is(2, "join") && given == 1) {
-      name(call, words, cluster)
-          .ifPresent(name -> later(call, then -> cluster.join(name, force, then)));
+      NodeName name = name(words, cluster);
+      later(call, then -> cluster.join(name, force, then));
     } else if (words.is(2, "leave") && given == 0) {
       later(call, then -> cluster.leave(force, then));
     } else if (words.is(2, "force-leave") && given == 1) {
-      name(call, words, cluster)
-          .ifPresent(name -> later(call, then -> cluster.forceLeave(name, force, then)));
+      NodeName name = name(words, cluster);
+      later(call, then -> cluster.forceLeave(name, force, then));
     } else if (words.is(2, "force-leave") && words.count() == 6 && words.is(4, "unsafe")) {
-      name(call, words, cluster)
-          .ifPresent(name -> later(call, then -> cluster.goOnWithout(name, words.text(5), then)));
+      NodeName name = name(words, cluster);
+      later(call, then -> cluster.goOnWithout(name, words.text(5), then));
     } else if (words.is(2, "heal") && given == 0) {
       later(call, cluster::heal);
     } else if (words.is(2, "forget") && given == 1) {
@@ -68,12 +64,11 @@ final class ClusterCommands {
     }
   }
 
-  private static Optional<NodeName> name(Call call, Args words, Membership cluster) {
+  private static NodeName name(Args words, Membership cluster) {
     try {
-      return Optional.of(name(words.text(3), cluster.status()));
+      return name(words.text(3), cluster.status());
     } catch (IllegalArgumentException e) {
-      call.reply().error("ERR No name of a node: " + e.getMessage());
-      return Optional.empty();
+      throw CommandError.of("ERR No name of a node: " + e.getMessage());
     }
   }
 

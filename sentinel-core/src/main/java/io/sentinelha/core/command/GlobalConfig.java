@@ -11,11 +11,13 @@ import io.sentinelha.core.membership.Membership;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,8 @@ final class GlobalConfig {
 
   private static final String USAGE =
       "ERR Only SENTINEL CONFIG GET <option> / SET <option> <value> are supported.";
+  private static final List<String> LOG_LEVELS =
+      List.of("debug", "verbose", "notice", "warning", "nothing");
   private static final String HIDDEN = "******";
 
   private final Supplier<SupervisorView> view;
@@ -87,28 +91,19 @@ final class GlobalConfig {
 
   private void set(Call call) {
     Args request = call.args();
-    Reply reply = call.reply();
     Map<String, String> options = new LinkedHashMap<>();
     for (int i = 3; i < request.count(); i += 2) {
       String name = request.text(i);
       if (i + 1 == request.count()) {
-        reply.error("ERR Missing argument '" + TextRule.brief(name) + "' value");
-        return;
+        throw CommandError.of("ERR Missing argument '" + TextRule.brief(name) + "' value");
       }
       String value = ByteText.of(request.bytes(i + 1));
       if (options.put(name.toLowerCase(Locale.ROOT), value) != null) {
-        reply.error("ERR Duplicate argument '" + name + "' to SENTINEL CONFIG SET");
-        return;
+        throw CommandError.of("ERR Duplicate argument '" + name + "' to SENTINEL CONFIG SET");
       }
     }
     // All are checked before any takes effect.
-    for (Map.Entry<String, String> option : options.entrySet()) {
-      Optional<String> objection = objection(option.getKey(), option.getValue());
-      if (objection.isPresent()) {
-        reply.error(objection.get());
-        return;
-      }
-    }
+    options.forEach(this::check);
     Optional.ofNullable(options.get("loglevel")).ifPresent(host::setLogLevel);
     setCluster(options);
     management.place(
@@ -134,11 +129,16 @@ final class GlobalConfig {
     }
   }
 
-  private Optional<String> objection(String name, String value) {
+  private void check(String name, String value) {
     if (LiveOptions.isAboutCluster(name)) {
-      return membership.get().isEmpty()
-          ? Optional.of(ClusterCommands.NONE)
-          : LiveOptions.objection(name, value).map(why -> "ERR " + TextRule.printable(why));
+      if (membership.get().isEmpty()) {
+        throw CommandError.of(ClusterCommands.NONE);
+      }
+      Optional<String> objection = LiveOptions.objection(name, value);
+      if (objection.isPresent()) {
+        throw CommandError.of("ERR " + TextRule.printable(objection.get()));
+      }
+      return;
     }
     boolean valid =
         switch (name) {
@@ -146,22 +146,21 @@ final class GlobalConfig {
           case "announce-port" -> isPort(value);
           case "sentinel-user", "sentinel-pass" -> isClean(value);
           case "resolve-hostnames", "announce-hostnames" -> isYesOrNo(value);
-          case "loglevel" -> LogLevels.isLevel(value);
+          case "loglevel" -> LOG_LEVELS.contains(value.toLowerCase(Locale.ROOT));
           default -> false;
         };
     if (!values().containsKey(name)) {
-      return Optional.of(
+      throw CommandError.of(
           "ERR Invalid argument '" + TextRule.brief(name) + "' to SENTINEL CONFIG SET");
     }
     if (!valid) {
-      return Optional.of(
+      throw CommandError.of(
           "ERR Invalid value '"
               + TextRule.brief(value)
               + "' to SENTINEL CONFIG SET '"
               + name
               + "'");
     }
-    return Optional.empty();
   }
 
   private static String yesNo(boolean yes) {

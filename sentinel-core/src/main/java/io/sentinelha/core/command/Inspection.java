@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import java.util.ArrayList;
@@ -14,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** The subcommands of SENTINEL that only look. Each answers from the last published view. */
 final class Inspection {
 
-  static final String NO_SUCH_PRIMARY = "ERR No such master with that name";
+  static final CommandError NO_SUCH_PRIMARY = CommandError.of("ERR No such master with that name");
   private static final int NAME = 2;
   private static final int SCRIPT_FIELDS = 5;
 
@@ -57,45 +57,30 @@ final class Inspection {
   }
 
   void primary(Call call) {
-    Args request = call.args();
-    Reply reply = call.reply();
-    PrimaryView primary = find(request, reply);
-    if (primary != null) {
-      InstanceFields.write(reply, primary, clock.getAsLong());
-    }
+    InstanceFields.write(call.reply(), find(view.get(), call), clock.getAsLong());
   }
 
   void replicas(Call call) {
-    Args request = call.args();
     Reply reply = call.reply();
-    PrimaryView primary = find(request, reply);
-    if (primary != null) {
-      long now = clock.getAsLong();
-      List<NodeView> shown = primary.replicas().stream().filter(NodeView::announced).toList();
-      reply.array(shown.size());
-      shown.forEach(replica -> InstanceFields.write(reply, primary, replica, now));
-    }
+    PrimaryView primary = find(view.get(), call);
+    long now = clock.getAsLong();
+    List<NodeView> shown = primary.replicas().stream().filter(NodeView::announced).toList();
+    reply.array(shown.size());
+    shown.forEach(replica -> InstanceFields.write(reply, primary, replica, now));
   }
 
   void peers(Call call) {
-    Args request = call.args();
     Reply reply = call.reply();
-    PrimaryView primary = find(request, reply);
-    if (primary != null) {
-      long now = clock.getAsLong();
-      reply.array(primary.peers().size());
-      primary.peers().forEach(peer -> InstanceFields.write(reply, primary, peer, now));
-    }
+    PrimaryView primary = find(view.get(), call);
+    long now = clock.getAsLong();
+    reply.array(primary.peers().size());
+    primary.peers().forEach(peer -> InstanceFields.write(reply, primary, peer, now));
   }
 
   void checkQuorum(Call call) {
-    Args request = call.args();
     Reply reply = call.reply();
-    PrimaryView primary = find(request, reply);
-    if (primary == null) {
-      return;
-    }
-    QuorumCheck check = view.get().checkQuorum(primary);
+    SupervisorView now = view.get();
+    QuorumCheck check = now.checkQuorum(find(now, call));
     if (check.isPassed()) {
       reply.simple(check.text());
     } else {
@@ -151,10 +136,11 @@ final class Inspection {
     }
   }
 
-  private @Nullable PrimaryView find(Args request, Reply reply) {
-    PrimaryView primary = view.get().primaries().get(request.text(NAME));
+  /** The master that a subcommand names; refused if it is not monitored. */
+  static PrimaryView find(SupervisorView view, Call call) {
+    PrimaryView primary = view.primaries().get(call.args().text(NAME));
     if (primary == null) {
-      reply.error(NO_SUCH_PRIMARY);
+      throw NO_SUCH_PRIMARY;
     }
     return primary;
   }

@@ -13,6 +13,7 @@ import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Bytes;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Deferred;
@@ -40,8 +41,6 @@ final class Management {
 
   /** Far above any time of day, and far enough below the last number to be exceeded. */
   private static final long HIGHEST_STAMP = 1L << 52;
-
-  private static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
 
   private static final String NO_ADDRESS = "ERR Invalid IP address or hostname specified";
 
@@ -87,13 +86,8 @@ final class Management {
 
   void isDown(Call call) {
     Args request = call.args();
-    io.sentinelha.resp.Reply reply = call.reply();
-    OptionalLong epoch = request.integer(4);
-    OptionalLong port = request.integer(3);
-    if (epoch.isEmpty() || port.isEmpty()) {
-      reply.error(NOT_AN_INTEGER);
-      return;
-    }
+    long epoch = request.number(4);
+    long port = request.number(3);
     String ip = request.text(2);
     Candidate candidate = Candidate.read(request.text(5));
     // Peers ask about hundreds of primaries at once, and each vote must be saved first.
@@ -101,32 +95,31 @@ final class Management {
     orders.place(
         id ->
             new Event.IsDownAsked(
-                id,
-                ip,
-                port.getAsLong(),
-                epoch.getAsLong(),
-                candidate.id(),
-                candidate.electorate(),
-                candidate.ordered()),
+                id, ip, port, epoch, candidate.id(), candidate.electorate(), candidate.ordered()),
         answer -> later.complete(to -> write(to, answer)));
   }
 
   void monitor(Call call) {
     Args request = call.args();
-    io.sentinelha.resp.Reply reply = call.reply();
     String name = ByteText.of(request.bytes(2));
     String host = request.text(3);
-    OptionalLong port = request.integer(4);
-    OptionalLong quorum = request.integer(5);
-    Optional<String> objection = objection(host, port, quorum);
-    if (objection.isPresent()) {
-      reply.error(objection.get());
-      return;
+    long quorum = request.integer(5).orElse(Long.MAX_VALUE);
+    if (quorum > Integer.MAX_VALUE) {
+      throw CommandError.of("ERR Invalid quorum");
     }
-    Endpoint address =
-        new Endpoint(HostName.canonical(host).orElseThrow(), (int) port.orElseThrow());
-    LongFunction<Event> order =
-        id -> new Event.Monitor(id, name, address, (int) quorum.orElseThrow());
+    long port = request.number(4, CommandError.of("ERR Invalid port"));
+    if (quorum <= 0) {
+      throw CommandError.of("ERR Quorum must be 1 or greater.");
+    }
+    boolean takesNames = view.get().identity().resolvesNames();
+    if (HostName.canonical(host).isEmpty() || (HostName.isName(host) && !takesNames)) {
+      throw CommandError.of(NO_ADDRESS);
+    }
+    if (port < 0 || port > HIGHEST_PORT) {
+      throw CommandError.of("ERR Invalid port number.");
+    }
+    Endpoint address = new Endpoint(HostName.canonical(host).orElseThrow(), (int) port);
+    LongFunction<Event> order = id -> new Event.Monitor(id, name, address, (int) quorum);
     if (!HostName.isName(host)) {
       place(call, order);
       return;
@@ -141,26 +134,6 @@ final class Management {
             later.complete(to -> to.error(NO_ADDRESS));
           }
         });
-  }
-
-  private Optional<String> objection(String host, OptionalLong port, OptionalLong quorum) {
-    if (quorum.isEmpty() || quorum.getAsLong() > Integer.MAX_VALUE) {
-      return Optional.of("ERR Invalid quorum");
-    }
-    if (port.isEmpty()) {
-      return Optional.of("ERR Invalid port");
-    }
-    if (quorum.getAsLong() <= 0) {
-      return Optional.of("ERR Quorum must be 1 or greater.");
-    }
-    boolean takesNames = view.get().identity().resolvesNames();
-    if (HostName.canonical(host).isEmpty() || (HostName.isName(host) && !takesNames)) {
-      return Optional.of(NO_ADDRESS);
-    }
-    if (port.getAsLong() < 0 || port.getAsLong() > 65535) {
-      return Optional.of("ERR Invalid port number.");
-    }
-    return Optional.empty();
   }
 
   void remove(Call call) {
@@ -202,14 +175,13 @@ final class Management {
 
   void failover(Call call) {
     Args request = call.args();
-    io.sentinelha.resp.Reply reply = call.reply();
     String name = request.text(2);
     if (request.count() == 3) {
       place(call, id -> new Event.ForceFailover(id, name));
     } else if (request.count() == 4 && request.is(3, "coordinated")) {
       place(call, id -> new Event.HandOver(id, name));
     } else {
-      reply.error("ERR wrong number of arguments for 'sentinel|failover' command");
+      throw CommandError.of("ERR wrong number of arguments for 'sentinel|failover' command");
     }
   }
 
@@ -222,8 +194,7 @@ final class Management {
     if (request.count() >= next + 3 && request.is(next, "to")) {
       OptionalLong port = request.integer(next + 2);
       if (port.isEmpty() || port.getAsLong() < 1 || port.getAsLong() > HIGHEST_PORT) {
-        call.reply().error("ERR Invalid port");
-        return;
+        throw CommandError.of("ERR Invalid port");
       }
       to = Optional.of(new Endpoint(request.text(next + 1), (int) port.getAsLong()));
       next += 3;
@@ -231,16 +202,14 @@ final class Management {
     if (request.count() == next + 2 && request.is(next, "timeout")) {
       timeout = request.integer(next + 1).orElse(0);
       if (timeout < 1 || timeout > LONGEST_SWITCHOVER_MILLIS) {
-        call.reply()
-            .error("ERR TIMEOUT must be 1 to " + LONGEST_SWITCHOVER_MILLIS + " milliseconds");
-        return;
+        throw CommandError.of(
+            "ERR TIMEOUT must be 1 to " + LONGEST_SWITCHOVER_MILLIS + " milliseconds");
       }
       next += 2;
     }
     if (request.count() != next) {
-      call.reply()
-          .error("ERR syntax error: SENTINEL SWITCHOVER <name> [TO <host> <port>] [TIMEOUT <ms>]");
-      return;
+      throw CommandError.of(
+          "ERR syntax error: SENTINEL SWITCHOVER <name> [TO <host> <port>] [TIMEOUT <ms>]");
     }
     Optional<Endpoint> wanted = to;
     long millis = timeout;
@@ -263,27 +232,19 @@ final class Management {
       next += 2;
     }
     long longest = TimeUnit.MILLISECONDS.toSeconds(Pauses.LONGEST_MILLIS);
-    OptionalLong stamp = stamp(request, next);
-    if (stamp.isEmpty()) {
-      call.reply().error("ERR syntax error: SENTINEL PAUSE <name> [<seconds>] [REASON <text>]");
-    } else if (seconds < 1 || seconds > longest) {
-      call.reply().error("ERR A pause lasts 1 to " + longest + " seconds");
-    } else if (TextRule.hasControl(reason) || TextRule.isLonger(reason, LONGEST_REASON)) {
-      call.reply()
-          .error("ERR A reason has at most " + LONGEST_REASON + " bytes and no control characters");
-    } else {
-      pause(call, name, TimeUnit.SECONDS.toMillis(seconds), stamp.getAsLong(), reason);
+    long stamp = stamp(request, next, "PAUSE <name> [<seconds>] [REASON <text>]");
+    if (seconds < 1 || seconds > longest) {
+      throw CommandError.of("ERR A pause lasts 1 to " + longest + " seconds");
     }
+    if (TextRule.hasControl(reason) || TextRule.isLonger(reason, LONGEST_REASON)) {
+      throw CommandError.of(
+          "ERR A reason has at most " + LONGEST_REASON + " bytes and no control characters");
+    }
+    pause(call, name, TimeUnit.SECONDS.toMillis(seconds), stamp, reason);
   }
 
   void resume(Call call) {
-    Args request = call.args();
-    OptionalLong stamp = stamp(request, 3);
-    if (stamp.isEmpty()) {
-      call.reply().error("ERR syntax error: SENTINEL RESUME <name>");
-    } else {
-      pause(call, request.text(2), 0, stamp.getAsLong(), "");
-    }
+    pause(call, call.args().text(2), 0, stamp(call.args(), 3, "RESUME <name>"), "");
   }
 
   private void pause(Call call, String name, long millis, long stamp, String reason) {
@@ -292,18 +253,17 @@ final class Management {
     place(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, words));
   }
 
-  /** The stamp that ends a request; 0 for none, and empty when something else stands there. */
-  private static OptionalLong stamp(Args request, int at) {
+  /** The stamp that ends a request; 0 for none, and a syntax error for anything else. */
+  private static long stamp(Args request, int at, String usage) {
     if (request.count() == at) {
-      return OptionalLong.of(0);
+      return 0;
     }
-    OptionalLong stamp =
-        request.count() == at + 2 && request.is(at, "stamp")
-            ? request.integer(at + 1)
-            : OptionalLong.empty();
-    boolean isSound =
-        stamp.isPresent() && stamp.getAsLong() > 0 && stamp.getAsLong() <= HIGHEST_STAMP;
-    return isSound ? stamp : OptionalLong.empty();
+    boolean isGiven = request.count() == at + 2 && request.is(at, "stamp");
+    long stamp = isGiven ? request.integer(at + 1).orElse(0) : 0;
+    if (stamp <= 0 || stamp > HIGHEST_STAMP) {
+      throw CommandError.of("ERR syntax error: SENTINEL " + usage);
+    }
+    return stamp;
   }
 
   void flushConfig(Call call) {
@@ -389,12 +349,10 @@ final class Management {
   /** Peers hand over their hellos by PUBLISH; nothing else can be published here. */
   void publish(Call call) {
     Args request = call.args();
-    io.sentinelha.resp.Reply reply = call.reply();
     if (!request.text(1).equals(Hello.CHANNEL)) {
-      reply.error("ERR Only HELLO messages are accepted by Sentinel instances.");
-      return;
+      throw CommandError.of("ERR Only HELLO messages are accepted by Sentinel instances.");
     }
     orders.tell(new Event.HelloTold(request.text(2)));
-    reply.integer(1);
+    call.reply().integer(1);
   }
 }

@@ -1,7 +1,7 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.status.Overview;
-import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Deferred;
@@ -24,33 +24,28 @@ final class Outlook {
   }
 
   void status(Call call) {
-    Args request = call.args();
-    Optional<String> name =
-        request.count() > NAME ? Optional.of(request.text(NAME)) : Optional.empty();
-    if (request.count() > NAME + 1) {
-      call.reply().error("ERR syntax error: SENTINEL STATUS [<name>]");
-    } else if (name.isEmpty() || isWatched(call)) {
-      answer(call, overview.status(name), Reply::bulk);
+    int count = call.args().count();
+    if (count > NAME + 1) {
+      throw CommandError.of("ERR syntax error: SENTINEL STATUS [<name>]");
     }
+    answer(
+        call,
+        overview.status(count > NAME ? Optional.of(name(call)) : Optional.empty()),
+        Reply::bulk);
+  }
+
+  private String name(Call call) {
+    return Inspection.find(overview.view(), call).name();
   }
 
   void whatIf(Call call) {
-    if (isWatched(call)) {
-      answer(
-          call,
-          overview.forecast(call.args().text(NAME)),
-          (reply, forecast) ->
-              forecast.ifPresentOrElse(
-                  fields -> write(reply, fields), () -> reply.error(Inspection.NO_SUCH_PRIMARY)));
-    }
-  }
-
-  private boolean isWatched(Call call) {
-    boolean isWatched = overview.view().primaries().containsKey(call.args().text(NAME));
-    if (!isWatched) {
-      call.reply().error(Inspection.NO_SUCH_PRIMARY);
-    }
-    return isWatched;
+    answer(
+        call,
+        overview.forecast(name(call)),
+        (reply, forecast) ->
+            forecast.ifPresentOrElse(
+                fields -> write(reply, fields),
+                () -> reply.error(Inspection.NO_SUCH_PRIMARY.text())));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.

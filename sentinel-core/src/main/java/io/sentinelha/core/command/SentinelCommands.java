@@ -3,12 +3,15 @@ package io.sentinelha.core.command;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.membership.Membership;
 import io.sentinelha.core.status.Overview;
-import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Registry;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -43,7 +46,7 @@ public final class SentinelCommands {
     this.inspection = new Inspection(view, clock, host);
     this.outlook = new Outlook(overview);
     this.management = new Management(view, orders, host);
-    this.retrospection = new Retrospection(view, overview);
+    this.retrospection = new Retrospection(overview);
     this.config = new GlobalConfig(view, management, host, membership);
     this.info = new InfoText(view, clock, host);
   }
@@ -99,31 +102,16 @@ public final class SentinelCommands {
 
   /** Everything is on disk already, so the variants of SHUTDOWN do not differ here. */
   private void answerShutdown(Call call) {
-    Args request = call.args();
-    Reply reply = call.reply();
-    boolean abort = false;
-    boolean other = false;
-    boolean save = false;
-    boolean noSave = false;
-    for (int i = 1; i < request.count(); i++) {
-      boolean known =
-          request.is(i, "nosave")
-              || request.is(i, "save")
-              || request.is(i, "now")
-              || request.is(i, "force")
-              || request.is(i, "abort");
-      if (!known) {
-        reply.error("ERR syntax error");
-        return;
-      }
-      abort |= request.is(i, "abort");
-      other |= !request.is(i, "abort");
-      save |= request.is(i, "save");
-      noSave |= request.is(i, "nosave");
+    Set<String> options = new HashSet<>();
+    for (int i = 1; i < call.args().count(); i++) {
+      options.add(call.args().slice(i).toString().toLowerCase(Locale.ROOT));
     }
-    if (abort || (save && noSave)) {
-      reply.error(abort && !other ? "ERR No shutdown in progress." : "ERR syntax error");
-      return;
+    if (options.equals(Set.of("abort"))) {
+      throw CommandError.of("ERR No shutdown in progress.");
+    }
+    if (!Set.of("nosave", "save", "now", "force").containsAll(options)
+        || options.containsAll(Set.of("save", "nosave"))) {
+      throw CommandError.SYNTAX;
     }
     call.defer(); // Never answered: the connection ends with the process.
     host.shutDown();
