@@ -19,6 +19,11 @@ public final class ConfigException extends Exception {
     this.problems = shown(all);
   }
 
+  /** One problem with a file as a whole. */
+  public static ConfigException ofFile(String file, String rule) {
+    return new ConfigException(List.of(Problem.ofFile(file, rule)));
+  }
+
   private static List<Problem> shown(List<Problem> all) {
     if (all.size() <= MOST_SHOWN) {
       return List.copyOf(all);

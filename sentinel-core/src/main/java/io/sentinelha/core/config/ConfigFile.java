@@ -110,45 +110,37 @@ public final class ConfigFile {
   static ConfigFile open(ConfigSource source, Supplier<String> newId, FileOps files)
       throws ConfigException {
     Sources sources = Sources.open(source, files);
-    ConfigReader.Loaded loaded = ConfigReader.of(sources).read(newId);
-    requireWritable(sources);
-    tellOfLink(sources);
+    ConfigReader.Loaded loaded = new ConfigReader(sources).read(newId, false);
+    try {
+      requireWritable(sources);
+      tellOfLink(sources);
+    } catch (IOException e) {
+      throw ConfigException.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
+    }
     return new ConfigFile(sources, loaded);
   }
 
-  private static void requireWritable(Sources sources) throws ConfigException {
-    try {
-      Path folder = sources.sideFile().resolveSibling("");
-      boolean fixed = sources.isFixed();
-      if (!sources.files().isWritable(fixed ? folder : sources.file())) {
-        throw refusal(
-            fixed ? folder.toString() : sources.name(),
-            fixed
-                ? "must be a folder that can be written: what a supervisor may not forget is kept"
-                    + " in it"
-                : "must be writable: what a supervisor may not forget is kept in it (a read-only"
-                    + " file needs --state-dir)");
-      }
-    } catch (IOException e) {
-      throw refusal(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
+  private static void requireWritable(Sources sources) throws ConfigException, IOException {
+    Path folder = sources.sideFile().resolveSibling("");
+    boolean fixed = sources.isFixed();
+    if (!sources.files().isWritable(fixed ? folder : sources.file())) {
+      throw ConfigException.ofFile(
+          fixed ? folder.toString() : sources.name(),
+          fixed
+              ? "must be a folder that can be written: what a supervisor may not forget is kept"
+                  + " in it"
+              : "must be writable: what a supervisor may not forget is kept in it (a read-only"
+                  + " file needs --state-dir)");
     }
   }
 
-  private static void tellOfLink(Sources sources) throws ConfigException {
-    try {
-      if (sources.hasFile() && !sources.file().equals(sources.namedFile())) {
-        LOG.atInfo()
-            .addKeyValue("link", sources.namedFile())
-            .addKeyValue("file", sources.file())
-            .log("configuration file is a link, the file that it leads to will be written");
-      }
-    } catch (IOException e) {
-      throw refusal(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
+  private static void tellOfLink(Sources sources) throws IOException {
+    if (sources.hasFile() && !sources.file().equals(sources.namedFile())) {
+      LOG.atInfo()
+          .addKeyValue("link", sources.namedFile())
+          .addKeyValue("file", sources.file())
+          .log("configuration file is a link, the file that it leads to will be written");
     }
-  }
-
-  private static ConfigException refusal(String file, String rule) {
-    return new ConfigException(List.of(Problem.ofFile(file, rule)));
   }
 
   /** What was read when the file was opened. */

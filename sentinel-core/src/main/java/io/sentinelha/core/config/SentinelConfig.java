@@ -1,6 +1,7 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.reading.ConfigReader;
+import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ public record SentinelConfig(
    */
   public static SentinelConfig read(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return ConfigReader.of(source, FileOps.DISK).read(newId).config();
+    return new ConfigReader(Sources.open(source, FileOps.DISK)).read(newId, false).config();
   }
 
   /**
@@ -62,6 +63,6 @@ public record SentinelConfig(
    */
   public static SentinelConfig readElsewhere(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return ConfigReader.of(source, FileOps.DISK).read(newId, true).config();
+    return new ConfigReader(Sources.open(source, FileOps.DISK)).read(newId, true).config();
   }
 }

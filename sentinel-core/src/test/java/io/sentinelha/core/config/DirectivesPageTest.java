@@ -2,7 +2,7 @@ package io.sentinelha.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.config.directives.DirectiveTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ class DirectivesPageTest {
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     int end = page.indexOf(END);
     assertThat(end).as("place for the tables").isGreaterThanOrEqualTo(begin);
-    String wanted = page.substring(0, begin) + Directives.toMarkdown() + page.substring(end);
+    String wanted = page.substring(0, begin) + DirectiveTables.toMarkdown() + page.substring(end);
 
     if (Boolean.getBoolean("docs.update")) {
       Files.writeString(PAGE, wanted);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Effect;
 import io.sentinelha.core.config.directives.Directive.Scope;
+import io.sentinelha.core.config.directives.DirectiveTables;
 import io.sentinelha.core.config.directives.Directives;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -67,17 +68,17 @@ class DirectivesTest {
 
   @Test
   void directivesAreFoundByAnyOfTheirNames() {
-    assertThat(Directives.find("SENTINEL known-slave").orElseThrow().name())
+    assertThat(DirectiveTables.find("SENTINEL known-slave").orElseThrow().name())
         .isEqualTo("known-replica");
-    assertThat(Directives.find("port").orElseThrow().form()).isEqualTo("port <port>");
-    assertThat(Directives.find("known-sentinel").orElseThrow().form())
+    assertThat(DirectiveTables.find("port").orElseThrow().form()).isEqualTo("port <port>");
+    assertThat(DirectiveTables.find("known-sentinel").orElseThrow().form())
         .isEqualTo("sentinel known-sentinel <name> <ip> <port> <id>");
-    assertThat(Directives.find("colour")).isEmpty();
+    assertThat(DirectiveTables.find("colour")).isEmpty();
   }
 
   @Test
   void tablesNameEveryDirective() {
-    String page = Directives.toMarkdown();
+    String page = DirectiveTables.toMarkdown();
 
     for (Directive directive : Directives.all()) {
       assertThat(page).contains(directive.name());

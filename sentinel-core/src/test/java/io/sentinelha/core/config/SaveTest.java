@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.sentinelha.core.config.SaveResult.Failed;
 import io.sentinelha.core.config.SaveResult.Step;
 import io.sentinelha.core.config.reading.ConfigReader;
+import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
@@ -132,8 +133,8 @@ class SaveTest {
     home.with(MAIN, ORDERS);
 
     List<Problem> warnings =
-        ConfigReader.of(home.source(), new FailingFileOps(() -> {}).readOnly())
-            .read(() -> ID)
+        new ConfigReader(Sources.open(home.source(), new FailingFileOps(() -> {}).readOnly()))
+            .read(() -> ID, false)
             .config()
             .warnings();
 

@@ -1,6 +1,7 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.cluster.Finding.Weight;
 import io.sentinelha.quorum.roster.NodeName;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class ClusterCheck {
     return check.found;
   }
 
-  private static Finding unreadable(BadSetting node) {
+  private static Finding unreadable(BadValue node) {
     return new Finding(Weight.ERROR, ClusterKeys.NODE.name(), node.rule(), node.value());
   }
 

@@ -2,6 +2,7 @@ package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.quorum.roster.NodeName;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -16,16 +17,16 @@ public final class ClusterDraft {
 
   private final Map<String, String> texts = new HashMap<>();
   private final Set<String> unreadable = new HashSet<>();
-  private Optional<BadSetting> badNode = Optional.empty();
+  private Optional<BadValue> badNode = Optional.empty();
 
   /**
    * Takes a value if it can be read. A node's name is judged later: without a cluster it may be
    * anything.
    */
-  public void say(ClusterKey<?> key, String text) throws BadSetting {
+  public void say(ClusterKey<?> key, String text) throws BadValue {
     try {
       take(key, text);
-    } catch (BadSetting e) {
+    } catch (BadValue e) {
       if (!key.is(ClusterKeys.NODE)) {
         throw e;
       }
@@ -33,11 +34,11 @@ public final class ClusterDraft {
     }
   }
 
-  private void take(ClusterKey<?> key, String text) throws BadSetting {
+  private void take(ClusterKey<?> key, String text) throws BadValue {
     unreadable.add(key.name());
     boolean isEmpty = text.replace(',', ' ').isBlank();
     if (isEmpty && (key.isRequired() || !key.standard().isEmpty())) {
-      throw new BadSetting("must not be empty");
+      throw new BadValue("must not be empty");
     }
     if (!isEmpty) {
       key.reading().read(text);
@@ -53,7 +54,7 @@ public final class ClusterDraft {
   }
 
   /** What is wrong with this supervisor's name. */
-  Optional<BadSetting> badNode() {
+  Optional<BadValue> badNode() {
     return badNode;
   }
 
@@ -71,7 +72,7 @@ public final class ClusterDraft {
     String text = texts.getOrDefault(key.name(), key.standard());
     try {
       return text.isEmpty() ? Optional.empty() : Optional.of(key.reading().read(text));
-    } catch (BadSetting e) {
+    } catch (BadValue e) {
       throw new AssertionError(key.name() + " was read before", e);
     }
   }

@@ -1,6 +1,6 @@
 package io.sentinelha.core.config.cluster;
 
-import java.util.EnumSet;
+import io.sentinelha.core.config.BadValue;
 import java.util.Set;
 
 /**
@@ -24,7 +24,7 @@ public record ClusterKey<T>(
   /** Makes a value of its text. */
   @FunctionalInterface
   interface Reading<T> {
-    T read(String text) throws BadSetting;
+    T read(String text) throws BadValue;
   }
 
   /** What is special about a directive. */
@@ -39,29 +39,6 @@ public record ClusterKey<T>(
 
   public ClusterKey {
     traits = Set.copyOf(traits);
-  }
-
-  static <T> ClusterKey<T> of(
-      String name, String form, String standard, String summary, Reading<T> reading) {
-    return new ClusterKey<>(name, form, standard, summary, reading, Set.of());
-  }
-
-  ClusterKey<T> secret() {
-    return with(Trait.SECRET);
-  }
-
-  ClusterKey<T> list() {
-    return with(Trait.LIST);
-  }
-
-  ClusterKey<T> required() {
-    return with(Trait.REQUIRED);
-  }
-
-  private ClusterKey<T> with(Trait trait) {
-    Set<Trait> more = EnumSet.of(trait);
-    more.addAll(traits);
-    return new ClusterKey<>(name, form, standard, summary, reading, more);
   }
 
   boolean is(ClusterKey<?> other) {

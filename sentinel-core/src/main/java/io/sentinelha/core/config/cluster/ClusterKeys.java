@@ -4,11 +4,15 @@ import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.core.cluster.Discovery.AddressType;
 import io.sentinelha.core.cluster.Discovery.RecordType;
 import io.sentinelha.core.cluster.Secret;
+import io.sentinelha.core.config.cluster.ClusterKey.Reading;
+import io.sentinelha.core.config.cluster.ClusterKey.Trait;
 import io.sentinelha.quorum.roster.NodeName;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** All directives about the cluster. */
 public final class ClusterKeys {
@@ -18,27 +22,30 @@ public final class ClusterKeys {
 
   private static final int MANY = 1000;
 
+  /** Filled by the declarations below, so it must stay above them. */
+  private static final List<ClusterKey<?>> DECLARED = new ArrayList<>();
+
   static final ClusterKey<NodeName> NODE =
-      ClusterKey.of(
-              "node.name",
-              "<Name@Host>",
-              "",
-              "this supervisor's name in its cluster; the host is an address or a full name",
-              Values::node)
-          .required();
+      key(
+          "node.name",
+          "<Name@Host>",
+          "",
+          "this supervisor's name in its cluster; the host is an address or a full name",
+          Values::node,
+          Trait.REQUIRED);
 
   static final ClusterKey<Secret> SECRET =
-      ClusterKey.of(
-              "cluster.secret",
-              "<word>",
-              "",
-              "what all members know and nobody else; best 16 characters or more",
-              Secret::new)
-          .required()
-          .secret();
+      key(
+          "cluster.secret",
+          "<word>",
+          "",
+          "what all members know and nobody else; best 16 characters or more",
+          Secret::new,
+          Trait.REQUIRED,
+          Trait.SECRET);
 
   static final ClusterKey<String> NAME =
-      ClusterKey.of(
+      key(
           "cluster.name",
           "<word>",
           "sentinel",
@@ -46,7 +53,7 @@ public final class ClusterKeys {
           Values::word);
 
   static final ClusterKey<Search> DISCOVERY =
-      ClusterKey.of(
+      key(
           "cluster.discovery",
           "<manual|static|mcast|dns|etcd|k8s>",
           "manual",
@@ -54,7 +61,7 @@ public final class ClusterKeys {
           Values.choice(Search.values()));
 
   static final ClusterKey<Duration> RETRY =
-      ClusterKey.of(
+      key(
           "cluster.retry",
           "<time>",
           "5s",
@@ -62,7 +69,7 @@ public final class ClusterKeys {
           Values.time(Duration.ofMillis(100)));
 
   static final ClusterKey<Integer> BOOTSTRAP =
-      ClusterKey.of(
+      key(
           "cluster.bootstrap-expect",
           "<n>",
           "",
@@ -71,7 +78,7 @@ public final class ClusterKeys {
           Values.number(1, MANY));
 
   static final ClusterKey<Integer> MIN_VOTERS =
-      ClusterKey.of(
+      key(
           "cluster.min-voters",
           "<n>",
           "",
@@ -79,7 +86,7 @@ public final class ClusterKeys {
           Values.number(1, MANY));
 
   static final ClusterKey<Duration> AUTOHEAL =
-      ClusterKey.of(
+      key(
           "cluster.autoheal",
           "<on|off|time>",
           "on",
@@ -87,7 +94,7 @@ public final class ClusterKeys {
           Values.timeOrSwitch(Duration.ofSeconds(15)));
 
   static final ClusterKey<Duration> AUTOCLEAN =
-      ClusterKey.of(
+      key(
           "cluster.autoclean",
           "<on|off|time>",
           "24h",
@@ -95,7 +102,7 @@ public final class ClusterKeys {
           Values.timeOrSwitch(Duration.ofHours(24)));
 
   static final ClusterKey<Integer> AUTOCLEAN_LEAST =
-      ClusterKey.of(
+      key(
           "cluster.autoclean-min-members",
           "<n>",
           "3",
@@ -103,7 +110,7 @@ public final class ClusterKeys {
           Values.number(1, MANY));
 
   static final ClusterKey<BusPorts.Mode> PORT_MODE =
-      ClusterKey.of(
+      key(
           "cluster.port-mode",
           "<computed|mapper>",
           "computed",
@@ -129,28 +136,28 @@ public final class ClusterKeys {
       port("cluster.listen-max", BusPorts.DEFAULT.highest(), "mapper: the last one");
 
   static final ClusterKey<List<NodeName>> SEEDS =
-      ClusterKey.of(
-              "cluster.static.seeds",
-              "<Name@Host>,...",
-              "",
-              "the members to look for",
-              Values.list(Values::node))
-          .list();
+      key(
+          "cluster.static.seeds",
+          "<Name@Host>,...",
+          "",
+          "the members to look for",
+          Values.list(Values::node),
+          Trait.LIST);
 
   static final ClusterKey<String> MCAST_GROUP =
-      ClusterKey.of("cluster.mcast.addr", "<ip>", "239.192.0.1", "multicast group", Values::group);
+      key("cluster.mcast.addr", "<ip>", "239.192.0.1", "multicast group", Values::group);
 
   static final ClusterKey<List<Integer>> MCAST_PORTS =
-      ClusterKey.of(
-              "cluster.mcast.ports",
-              "<port>,...",
-              "4369,4370",
-              "UDP ports: the first free one is listened on, all are called",
-              Values.list(Values::port))
-          .list();
+      key(
+          "cluster.mcast.ports",
+          "<port>,...",
+          "4369,4370",
+          "UDP ports: the first free one is listened on, all are called",
+          Values.list(Values::port),
+          Trait.LIST);
 
   static final ClusterKey<String> MCAST_IFACE =
-      ClusterKey.of(
+      key(
           "cluster.mcast.iface",
           "<ip>",
           "0.0.0.0",
@@ -158,7 +165,7 @@ public final class ClusterKeys {
           Values::address);
 
   static final ClusterKey<Integer> MCAST_TTL =
-      ClusterKey.of(
+      key(
           "cluster.mcast.ttl",
           "<n>",
           "255",
@@ -166,28 +173,39 @@ public final class ClusterKeys {
           Values.number(0, 255));
 
   static final ClusterKey<Boolean> MCAST_LOOP =
-      ClusterKey.of(
+      key(
           "cluster.mcast.loop",
           "<on|off>",
           "on",
           "whether other members on this host hear it",
           Values::onOff);
 
+  static {
+    buffer("cluster.mcast.sndbuf", "16KB");
+    buffer("cluster.mcast.recbuf", "16KB");
+    buffer("cluster.mcast.buffer", "32KB");
+  }
+
   static final ClusterKey<String> DNS_NAME =
-      ClusterKey.of("cluster.dns.name", "<host name>", "", "the name to ask for", Values::host)
-          .required();
+      key(
+          "cluster.dns.name",
+          "<host name>",
+          "",
+          "the name to ask for",
+          Values::host,
+          Trait.REQUIRED);
 
   static final ClusterKey<String> DNS_APP =
-      ClusterKey.of(
-              "cluster.dns.app",
-              "<Name>",
-              "",
-              "the part before '@' in the names of all members",
-              Values::app)
-          .required();
+      key(
+          "cluster.dns.app",
+          "<Name>",
+          "",
+          "the part before '@' in the names of all members",
+          Values::app,
+          Trait.REQUIRED);
 
   static final ClusterKey<RecordType> DNS_TYPE =
-      ClusterKey.of(
+      key(
           "cluster.dns.type",
           "<a|aaaa|srv>",
           "a",
@@ -195,21 +213,20 @@ public final class ClusterKeys {
           Values.choice(RecordType.values()));
 
   static final ClusterKey<List<URI>> ETCD_SERVER =
-      ClusterKey.of(
-              "cluster.etcd.server",
-              "<url>,...",
-              "",
-              "etcd's servers, tried in this order",
-              Values.list(Values::url))
-          .list()
-          .required();
+      key(
+          "cluster.etcd.server",
+          "<url>,...",
+          "",
+          "etcd's servers, tried in this order",
+          Values.list(Values::url),
+          Trait.LIST,
+          Trait.REQUIRED);
 
   static final ClusterKey<String> ETCD_PREFIX =
-      ClusterKey.of(
-          "cluster.etcd.prefix", "<word>", "sentinel", "in front of all keys", Values::word);
+      key("cluster.etcd.prefix", "<word>", "sentinel", "in front of all keys", Values::word);
 
   static final ClusterKey<Duration> ETCD_TTL =
-      ClusterKey.of(
+      key(
           "cluster.etcd.node_ttl",
           "<time>",
           "1m",
@@ -225,29 +242,28 @@ public final class ClusterKeys {
   static final ClusterKey<Path> ETCD_KEY = file("cluster.etcd.ssl.keyfile", "its key");
 
   static final ClusterKey<URI> K8S_SERVER =
-      ClusterKey.of(
-              "cluster.k8s.apiserver",
-              "<url>",
-              "",
-              "the API's address: https://kubernetes.default.svc within a cluster",
-              Values::url)
-          .required();
+      key(
+          "cluster.k8s.apiserver",
+          "<url>",
+          "",
+          "the API's address: https://kubernetes.default.svc within a cluster",
+          Values::url,
+          Trait.REQUIRED);
 
   static final ClusterKey<String> K8S_SERVICE =
-      ClusterKey.of(
-              "cluster.k8s.service_name",
-              "<name>",
-              "",
-              "the service whose endpoints are the members",
-              Values::word)
-          .required();
+      key(
+          "cluster.k8s.service_name",
+          "<name>",
+          "",
+          "the service whose endpoints are the members",
+          Values::word,
+          Trait.REQUIRED);
 
   static final ClusterKey<String> K8S_NAMESPACE =
-      ClusterKey.of(
-          "cluster.k8s.namespace", "<name>", "default", "the service's namespace", Values::word);
+      key("cluster.k8s.namespace", "<name>", "default", "the service's namespace", Values::word);
 
   static final ClusterKey<AddressType> K8S_TYPE =
-      ClusterKey.of(
+      key(
           "cluster.k8s.address_type",
           "<ip|dns|hostname>",
           "ip",
@@ -255,16 +271,16 @@ public final class ClusterKeys {
           Values.choice(AddressType.values()));
 
   static final ClusterKey<String> K8S_APP =
-      ClusterKey.of(
-              "cluster.k8s.app_name",
-              "<Name>",
-              "",
-              "the part before '@' in the names of all members",
-              Values::app)
-          .required();
+      key(
+          "cluster.k8s.app_name",
+          "<Name>",
+          "",
+          "the part before '@' in the names of all members",
+          Values::app,
+          Trait.REQUIRED);
 
   static final ClusterKey<String> K8S_SUFFIX =
-      ClusterKey.of(
+      key(
           "cluster.k8s.suffix",
           "<domain>",
           "",
@@ -272,7 +288,7 @@ public final class ClusterKeys {
           Values::suffix);
 
   static final ClusterKey<Boolean> K8S_NOT_READY =
-      ClusterKey.of(
+      key(
           "cluster.k8s.not_ready",
           "<on|off>",
           "off",
@@ -280,7 +296,7 @@ public final class ClusterKeys {
           Values::onOff);
 
   static final ClusterKey<Boolean> K8S_INSECURE =
-      ClusterKey.of(
+      key(
           "cluster.k8s.insecure",
           "<on|off>",
           "off",
@@ -288,72 +304,41 @@ public final class ClusterKeys {
           Values::onOff);
 
   static final ClusterKey<Path> K8S_ACCOUNT =
-      ClusterKey.of(
+      key(
           "cluster.k8s.account",
           "<folder>",
           "/var/run/secrets/kubernetes.io/serviceaccount",
           "with the service account's token and ca.crt",
           Values::path);
 
-  /** In the order in which they are explained. */
-  public static final List<ClusterKey<?>> ALL =
-      List.of(
-          NODE,
-          SECRET,
-          NAME,
-          DISCOVERY,
-          RETRY,
-          BOOTSTRAP,
-          MIN_VOTERS,
-          AUTOHEAL,
-          AUTOCLEAN,
-          AUTOCLEAN_LEAST,
-          PORT_MODE,
-          BASE_PORT,
-          MAPPER_PORT,
-          LISTEN_MIN,
-          LISTEN_MAX,
-          SEEDS,
-          MCAST_GROUP,
-          MCAST_PORTS,
-          MCAST_IFACE,
-          MCAST_TTL,
-          MCAST_LOOP,
-          buffer("cluster.mcast.sndbuf", "16KB"),
-          buffer("cluster.mcast.recbuf", "16KB"),
-          buffer("cluster.mcast.buffer", "32KB"),
-          DNS_NAME,
-          DNS_APP,
-          DNS_TYPE,
-          ETCD_SERVER,
-          ETCD_PREFIX,
-          ETCD_TTL,
-          ETCD_AUTHORITY,
-          ETCD_CERTIFICATE,
-          ETCD_KEY,
-          K8S_SERVER,
-          K8S_SERVICE,
-          K8S_NAMESPACE,
-          K8S_TYPE,
-          K8S_APP,
-          K8S_SUFFIX,
-          K8S_NOT_READY,
-          K8S_INSECURE,
-          K8S_ACCOUNT);
+  /** In the order of their declarations, which is that of the manual. */
+  public static final List<ClusterKey<?>> ALL = List.copyOf(DECLARED);
 
   private ClusterKeys() {}
 
+  private static <T> ClusterKey<T> key(
+      String name,
+      String form,
+      String standard,
+      String summary,
+      Reading<T> reading,
+      Trait... traits) {
+    ClusterKey<T> key = new ClusterKey<>(name, form, standard, summary, reading, Set.of(traits));
+    DECLARED.add(key);
+    return key;
+  }
+
   private static ClusterKey<Integer> port(String name, int standard, String summary) {
-    return ClusterKey.of(name, "<port>", Integer.toString(standard), summary, Values::port);
+    return key(name, "<port>", Integer.toString(standard), summary, Values::port);
   }
 
   private static ClusterKey<Path> file(String name, String summary) {
-    return ClusterKey.of(name, "<path>", "", summary, Values::path);
+    return key(name, "<path>", "", summary, Values::path);
   }
 
   /** A size of a socket's buffer, which is taken so that settings of EMQX can stay. */
-  private static ClusterKey<String> buffer(String name, String standard) {
+  private static void buffer(String name, String standard) {
     String summary = "no effect: our datagrams are small and few";
-    return ClusterKey.of(name, "<size>", standard, summary, Values::size);
+    key(name, "<size>", standard, summary, Values::size);
   }
 }

@@ -1,6 +1,7 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.ClusterSettings;
+import io.sentinelha.core.config.BadValue;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class LiveSettings {
     try {
       new ClusterDraft().say(live.get(), value);
       return Optional.empty();
-    } catch (BadSetting e) {
+    } catch (BadValue e) {
       String got = e.value().map(text -> ": got " + text).orElse("");
       return Optional.of(name + " " + e.rule() + got);
     }
@@ -71,7 +72,7 @@ public final class LiveSettings {
     for (ClusterKey<?> key : ALL) {
       try {
         draft.say(key, all.getOrDefault(key.name(), key.standard()));
-      } catch (BadSetting e) {
+      } catch (BadValue e) {
         throw new IllegalArgumentException(key.name() + " " + e.rule(), e);
       }
     }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.cluster;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.cluster.ClusterKey.Reading;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
@@ -29,44 +30,44 @@ final class Values {
   private Values() {}
 
   /** A name that may be part of a path or an address. */
-  static String word(String text) throws BadSetting {
+  static String word(String text) throws BadValue {
     if (!WORD.matcher(text).matches()) {
-      throw new BadSetting("must be made of letters, digits, '.', '_' and '-'", text);
+      throw new BadValue("must be made of letters, digits, '.', '_' and '-'", text);
     }
     return text;
   }
 
   /** The part of a node's name before the {@code @}. */
-  static String app(String text) throws BadSetting {
+  static String app(String text) throws BadValue {
     if (!text.matches("[A-Za-z0-9_-]{1,255}")) {
-      throw new BadSetting(
+      throw new BadValue(
           "must be the part of names before '@': letters, digits, '_' and '-'", text);
     }
     return text;
   }
 
-  static String host(String text) throws BadSetting {
+  static String host(String text) throws BadValue {
     if (!HostName.isName(text)) {
-      throw new BadSetting("must be a host name", text);
+      throw new BadValue("must be a host name", text);
     }
     return text;
   }
 
   /** The end of host names; a dot in front of it makes no difference. */
-  static String suffix(String text) throws BadSetting {
+  static String suffix(String text) throws BadValue {
     return text.isEmpty() ? text : host(text.startsWith(".") ? text.substring(1) : text);
   }
 
-  static NodeName node(String text) throws BadSetting {
+  static NodeName node(String text) throws BadValue {
     NodeName node;
     try {
       node = NodeName.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new BadSetting("is no name of a node: " + e.getMessage());
+      throw new BadValue("is no name of a node: " + e.getMessage());
     }
     boolean isAddress = node.host().indexOf(':') >= 0;
     if (!isAddress && HostName.canonical(node.host()).isEmpty()) {
-      throw new BadSetting("must have an IP address or a full host name after the '@'", text);
+      throw new BadValue("must have an IP address or a full host name after the '@'", text);
     }
     return node;
   }
@@ -75,20 +76,20 @@ final class Values {
     return text -> {
       boolean digits = text.matches("0|[1-9][0-9]{0,8}");
       if (!digits || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-        throw new BadSetting("must be a whole number from " + least + " to " + most, text);
+        throw new BadValue("must be a whole number from " + least + " to " + most, text);
       }
       return Integer.parseInt(text);
     };
   }
 
-  static int port(String text) throws BadSetting {
+  static int port(String text) throws BadValue {
     return number(1, HIGHEST_PORT).read(text);
   }
 
-  static boolean onOff(String text) throws BadSetting {
+  static boolean onOff(String text) throws BadValue {
     boolean on = isOn(text);
     if (!on && !isOff(text)) {
-      throw new BadSetting("must be on or off", text);
+      throw new BadValue("must be on or off", text);
     }
     return on;
   }
@@ -104,10 +105,9 @@ final class Values {
   /** A time that is at least this long. */
   static Reading<Duration> time(Duration least) {
     return text -> {
-      Duration time =
-          TimeText.read(text).orElseThrow(() -> new BadSetting("must be " + TIME, text));
+      Duration time = TimeText.read(text).orElseThrow(() -> new BadValue("must be " + TIME, text));
       if (time.compareTo(least) < 0) {
-        throw new BadSetting("must be at least " + least.toMillis() + "ms", text);
+        throw new BadValue("must be at least " + least.toMillis() + "ms", text);
       }
       return time;
     };
@@ -121,8 +121,7 @@ final class Values {
       }
       return isOff(text) || text.equals("0")
           ? Duration.ZERO
-          : TimeText.read(text)
-              .orElseThrow(() -> new BadSetting("must be on, off or " + TIME, text));
+          : TimeText.read(text).orElseThrow(() -> new BadValue("must be on, off or " + TIME, text));
     };
   }
 
@@ -133,7 +132,7 @@ final class Values {
         all.stream()
             .filter(value -> value.name().equalsIgnoreCase(text))
             .findFirst()
-            .orElseThrow(() -> new BadSetting("must be one of " + words(all), text));
+            .orElseThrow(() -> new BadValue("must be one of " + words(all), text));
   }
 
   private static String words(List<? extends Enum<?>> values) {
@@ -155,30 +154,30 @@ final class Values {
     };
   }
 
-  static String address(String text) throws BadSetting {
+  static String address(String text) throws BadValue {
     return IpLiteral.canonical(text)
-        .orElseThrow(() -> new BadSetting("must be a literal IPv4 or IPv6 address", text));
+        .orElseThrow(() -> new BadValue("must be a literal IPv4 or IPv6 address", text));
   }
 
-  static String group(String text) throws BadSetting {
+  static String group(String text) throws BadValue {
     if (!GROUP.matcher(address(text)).matches()) {
-      throw new BadSetting("must be a multicast address: 224.0.0.0 to 239.255.255.255", text);
+      throw new BadValue("must be a multicast address: 224.0.0.0 to 239.255.255.255", text);
     }
     return address(text);
   }
 
   /** An amount of memory, of which nothing but its form matters. */
-  static String size(String text) throws BadSetting {
+  static String size(String text) throws BadValue {
     if (!SIZE.matcher(text).matches()) {
-      throw new BadSetting("must be a size such as 16KB", text);
+      throw new BadValue("must be a size such as 16KB", text);
     }
     return text;
   }
 
   /** The address of an HTTP server. A login in it is refused, and not repeated. */
-  static URI url(String text) throws BadSetting {
+  static URI url(String text) throws BadValue {
     if (text.indexOf('@') >= 0) {
-      throw new BadSetting("must be addresses without a login in them");
+      throw new BadValue("must be addresses without a login in them");
     }
     String example = "must begin with https:// or http:// and a host";
     try {
@@ -186,19 +185,19 @@ final class Values {
       boolean http = "http".equalsIgnoreCase(url.getScheme());
       boolean isServer = http || "https".equalsIgnoreCase(url.getScheme());
       if (!isServer || url.getHost() == null || url.getPort() > HIGHEST_PORT) {
-        throw new BadSetting(example, text);
+        throw new BadValue(example, text);
       }
       return url;
     } catch (URISyntaxException e) {
-      throw new BadSetting(example, text);
+      throw new BadValue(example, text);
     }
   }
 
-  static Path path(String text) throws BadSetting {
+  static Path path(String text) throws BadValue {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new BadSetting("must be a name that this system can open", text);
+      throw new BadValue("must be a name that this system can open", text);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
@@ -7,6 +8,8 @@ import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.quorum.Epoch;
 import io.sentinelha.resp.lines.Words;
 import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,6 +137,15 @@ public final class Arguments {
     return text;
   }
 
+  /** The name of a file that this process can read; empty for an empty argument. */
+  Optional<String> readableFile(int index, Path directory) throws BadValue {
+    String name = line(index, "");
+    if (!name.isEmpty() && !Files.isReadable(directory.resolve(name))) {
+      throw new BadValue(ThisMachine.NOT_READABLE, name);
+    }
+    return name.isEmpty() ? Optional.empty() : Optional.of(name);
+  }
+
   /** The name of a command. */
   String name(int index, String label) throws BadValue {
     String name = line(index, label);
@@ -206,11 +218,15 @@ public final class Arguments {
   }
 
   boolean yesNo(int index) throws BadValue {
-    String text = text(index);
-    if (!text.equalsIgnoreCase("yes") && !text.equalsIgnoreCase("no")) {
-      throw new BadValue("must be yes or no", text);
+    return isFirst(text(index), "yes", "no");
+  }
+
+  /** Which of two words a value is, in any case. */
+  static boolean isFirst(String value, String one, String other) throws BadValue {
+    if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
+      throw new BadValue("must be " + one + " or " + other, value);
     }
-    return text.equalsIgnoreCase("yes");
+    return value.equalsIgnoreCase(one);
   }
 
   /** One of several words, in any case. */

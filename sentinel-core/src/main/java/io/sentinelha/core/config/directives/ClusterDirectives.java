@@ -1,8 +1,8 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
-import io.sentinelha.core.config.cluster.BadSetting;
 import io.sentinelha.core.config.cluster.ClusterCheck;
 import io.sentinelha.core.config.cluster.ClusterKey;
 import io.sentinelha.core.config.cluster.ClusterKeys;
@@ -27,11 +27,8 @@ public final class ClusterDirectives {
 
   private static ServerDirective directive(ClusterKey<?> key) {
     Directive info = Directive.server(key.name(), key.form(), key.standard(), key.summary()).own();
-    return new ServerDirective(
-        key.isSecret() ? info.hidden() : info,
-        1,
-        key.isList() ? Integer.MAX_VALUE : 1,
-        (draft, args) -> say(draft, key, args));
+    return (key.isSecret() ? info.hidden() : info)
+        .to(1, key.isList() ? Integer.MAX_VALUE : 1, (draft, args) -> say(draft, key, args));
   }
 
   private static void say(ServerDraft draft, ClusterKey<?> key, Arguments args) throws BadValue {
@@ -39,11 +36,7 @@ public final class ClusterDirectives {
     for (int i = 0; i < args.count(); i++) {
       words.add(args.line(i, ""));
     }
-    try {
-      draft.cluster.say(key, String.join(",", words));
-    } catch (BadSetting e) {
-      throw e.value().isEmpty() ? new BadValue(e.rule()) : new BadValue(e.rule(), e.value().get());
-    }
+    draft.cluster.say(key, String.join(",", words));
   }
 
   /**

@@ -80,6 +80,15 @@ public record Directive(
     return with(effect, List.of(alias), secret);
   }
 
+  /** A server directive that takes one argument. */
+  ServerDirective to(ServerDirective.Effect action) {
+    return to(1, 1, action);
+  }
+
+  ServerDirective to(int least, int most, ServerDirective.Effect action) {
+    return new ServerDirective(this, least, most, action);
+  }
+
   private Directive with(Effect newEffect, List<String> newAliases, boolean newSecret) {
     return new Directive(
         name, scope, newEffect, arguments, standard, summary, newAliases, newSecret);
@@ -98,9 +107,5 @@ public record Directive(
 
   public boolean isAboutCluster() {
     return scope == Scope.SERVER && ClusterDirectives.isMeant(name);
-  }
-
-  boolean isCalled(String word) {
-    return name.equals(word) || aliases.contains(word);
   }
 }

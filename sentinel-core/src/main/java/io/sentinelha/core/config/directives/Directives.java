@@ -3,47 +3,31 @@ package io.sentinelha.core.config.directives;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Every directive there is: what a reader understands, what help and documentation can print. */
 public final class Directives {
 
-  private static final Map<String, ServerDirective> SERVER = serverByName();
-  private static final Map<String, StateDirective<StateDraft, ?>> SENTINEL = sentinelByName();
-  private static final Map<String, StateDirective<PrimaryDraft, ?>> PRIMARY = primaryByName();
-  private static final Map<String, Directive> INEFFECTIVE = ineffectiveByName();
+  private static final Map<String, ServerDirective> SERVER =
+      byName(ServerDirectives.ALL, ServerDirective::info);
+  private static final Map<String, StateDirective<StateDraft, ?>> SENTINEL =
+      byName(SentinelDirectives.ALL, StateDirective::info);
+  private static final Map<String, StateDirective<PrimaryDraft, ?>> PRIMARY =
+      byName(PrimaryDirectives.ALL, StateDirective::info);
+  private static final Map<String, Directive> INEFFECTIVE =
+      byName(IneffectiveDirectives.ALL, directive -> directive);
 
   private Directives() {}
 
-  private static Map<String, ServerDirective> serverByName() {
-    Map<String, ServerDirective> byName = new HashMap<>();
-    ServerDirectives.ALL.forEach(
-        directive -> byName.put(ClusterDirectives.comparable(directive.info().name()), directive));
-    return byName;
-  }
-
-  private static Map<String, StateDirective<StateDraft, ?>> sentinelByName() {
-    Map<String, StateDirective<StateDraft, ?>> byName = new HashMap<>();
-    SentinelDirectives.ALL.forEach(directive -> byName.put(directive.name(), directive));
-    return byName;
-  }
-
-  private static Map<String, StateDirective<PrimaryDraft, ?>> primaryByName() {
-    Map<String, StateDirective<PrimaryDraft, ?>> byName = new HashMap<>();
-    PrimaryDirectives.ALL.forEach(
-        directive -> {
-          byName.put(directive.name(), directive);
-          directive.info().aliases().forEach(alias -> byName.put(alias, directive));
-        });
-    return byName;
-  }
-
-  private static Map<String, Directive> ineffectiveByName() {
-    Map<String, Directive> byName = new HashMap<>();
-    IneffectiveDirectives.ALL.forEach(directive -> byName.put(directive.name(), directive));
+  private static <T> Map<String, T> byName(List<? extends T> all, Function<T, Directive> info) {
+    Map<String, T> byName = new HashMap<>();
+    for (T directive : all) {
+      byName.put(ClusterDirectives.comparable(info.apply(directive).name()), directive);
+      info.apply(directive).aliases().forEach(alias -> byName.put(alias, directive));
+    }
     return byName;
   }
 
@@ -95,16 +79,5 @@ public final class Directives {
 
   private static boolean isServer(Directive directive) {
     return directive.scope() == Directive.Scope.SERVER;
-  }
-
-  /** Tables of all directives in Markdown, for the documentation. */
-  public static String toMarkdown() {
-    return DirectiveTables.print(all());
-  }
-
-  /** A directive as an operator writes it in a question: any case, with or without "sentinel". */
-  public static Optional<Directive> find(String name) {
-    String word = name.toLowerCase(Locale.ROOT).replaceFirst("^sentinel\\s+", "").strip();
-    return all().stream().filter(directive -> directive.isCalled(word)).findFirst();
   }
 }

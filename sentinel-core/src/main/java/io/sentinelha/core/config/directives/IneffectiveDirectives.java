@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.resp.lines.DataDirectives;
 import java.util.ArrayList;
 import java.util.Comparator;

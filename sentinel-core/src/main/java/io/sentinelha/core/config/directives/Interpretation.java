@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
@@ -53,6 +54,16 @@ public final class Interpretation {
 
   public void report(Statement statement, Problem problem) {
     faults.add(new Expansion.Fault(statement.position(), statement.blame(), problem));
+  }
+
+  /** A problem with a server directive, at the line that set it last. */
+  Problem problem(String directive, String rule) {
+    Origin origin = origins.getOrDefault(directive, Origin.file("state file"));
+    return new Problem(origin, directive, Optional.empty(), rule, Optional.empty());
+  }
+
+  public void warn(Origin origin, String directive, Optional<String> primary, String rule) {
+    warnings.add(new Problem(origin, directive, primary, rule, Optional.empty()));
   }
 
   /** Everything that is wrong, in the order of reading. */

@@ -1,9 +1,12 @@
 package io.sentinelha.core.config.directives;
 
-import static io.sentinelha.core.config.directives.SentinelDirectives.epoch;
+import static io.sentinelha.core.config.directives.Arguments.isFirst;
 import static io.sentinelha.core.config.directives.SentinelDirectives.ifAny;
 import static io.sentinelha.core.config.directives.SentinelDirectives.one;
+import static io.sentinelha.core.config.directives.StateDirective.always;
+import static io.sentinelha.core.config.directives.StateDirective.optional;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.Program;
 import io.sentinelha.core.config.directives.StateDirective.Shape;
 import io.sentinelha.core.engine.DurableState;
@@ -177,14 +180,14 @@ public final class PrimaryDirectives {
                 WriteSafety level = primary.settings().writeSafety();
                 return level == WriteSafety.NONE ? "" : level.wireName();
               }),
-          epochLine(
+          always(
               Directive.primary("config-epoch", "<n>", "0", "version of the master's address"),
               (draft, args) -> draft.configEpoch = draft.configEpoch.max(args.epoch(0)),
-              primary -> epoch(primary.configEpoch())),
-          epochLine(
+              primary -> one(primary.configEpoch().toString())),
+          always(
               Directive.primary("leader-epoch", "<n>", "0", "epoch of the last vote given"),
               (draft, args) -> draft.leaderEpoch = draft.leaderEpoch.max(args.epoch(0)),
-              primary -> epoch(primary.leaderEpoch())),
+              primary -> one(primary.leaderEpoch().toString())),
           new StateDirective<>(
               Directive.primary("known-replica", "<ip> <port>", "", "a replica seen before")
                   .alias("known-slave"),
@@ -218,41 +221,12 @@ public final class PrimaryDirectives {
       Directive info,
       StateDirective.Effect<PrimaryDraft> effect,
       Function<PrimarySettings, Number> value) {
-    return new StateDirective<>(
-        info,
-        1,
-        1,
-        Shape.UNLESS_STANDARD,
-        effect,
-        primary -> one(value.apply(primary.settings()).toString()),
-        draft -> {});
+    return optional(info, effect, primary -> one(value.apply(primary.settings()).toString()));
   }
 
   private static StateDirective<PrimaryDraft, Primary> text(
       Directive info, StateDirective.Effect<PrimaryDraft> effect, Function<Primary, String> value) {
-    return new StateDirective<>(
-        info,
-        1,
-        1,
-        Shape.UNLESS_STANDARD,
-        effect,
-        primary -> ifAny(value.apply(primary)),
-        draft -> {});
-  }
-
-  private static StateDirective<PrimaryDraft, Primary> epochLine(
-      Directive info,
-      StateDirective.Effect<PrimaryDraft> effect,
-      Function<Primary, List<List<String>>> show) {
-    return new StateDirective<>(info, 1, 1, Shape.ALWAYS, effect, show, draft -> {});
-  }
-
-  /** Which of two words it is, in whatever case. */
-  private static boolean isFirst(String value, String one, String other) throws BadValue {
-    if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
-      throw new BadValue("must be " + one + " or " + other, value);
-    }
-    return value.equalsIgnoreCase(one);
+    return optional(info, effect, primary -> ifAny(value.apply(primary)));
   }
 
   private static WriteSafety writeSafety(String value) throws BadValue {

@@ -1,15 +1,17 @@
 package io.sentinelha.core.config.directives;
 
+import static io.sentinelha.core.config.directives.StateDirective.always;
+import static io.sentinelha.core.config.directives.StateDirective.optional;
+
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.directives.StateDirective.Shape;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.TextRule;
-import io.sentinelha.quorum.Epoch;
 import io.sentinelha.resp.lines.Words;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** The {@code sentinel} directives that are about no primary. */
 public final class SentinelDirectives {
@@ -75,7 +77,11 @@ public final class SentinelDirectives {
                       .map(entry -> List.of(entry.getKey(), entry.getValue()))
                       .toList(),
               draft -> draft.addresses.clear()),
-          refused("state-config-file", "<path>", "", "another file for what must be remembered"));
+          kept(
+              Directive.sentinel(
+                      "state-config-file", "<path>", "", "another file for what must be remembered")
+                  .refused(),
+              SentinelDirectives::refuse));
 
   private SentinelDirectives() {}
 
@@ -100,38 +106,9 @@ public final class SentinelDirectives {
     return text.isEmpty() ? List.of() : one(text);
   }
 
-  private static StateDirective<StateDraft, DurableState> always(
-      Directive info,
-      StateDirective.Effect<StateDraft> effect,
-      Function<DurableState, List<List<String>>> show) {
-    return new StateDirective<>(info, 1, 1, Shape.ALWAYS, effect, show, draft -> {});
-  }
-
-  private static StateDirective<StateDraft, DurableState> optional(
-      Directive info,
-      StateDirective.Effect<StateDraft> effect,
-      Function<DurableState, List<List<String>>> show) {
-    return new StateDirective<>(info, 1, 1, Shape.UNLESS_STANDARD, effect, show, draft -> {});
-  }
-
   private static StateDirective<StateDraft, DurableState> kept(
       Directive info, StateDirective.Effect<StateDraft> effect) {
     return new StateDirective<>(info, 1, 1, Shape.NEVER, effect, state -> List.of(), draft -> {});
-  }
-
-  private static StateDirective<StateDraft, DurableState> refused(
-      String name, String arguments, String harmless, String summary) {
-    return kept(
-        Directive.sentinel(name, arguments, harmless, summary).refused(),
-        (draft, args) -> refuse(args.text(0), harmless));
-  }
-
-  /** Takes only the value that changes nothing. */
-  static void refuse(String value, String harmless) throws BadValue {
-    if (harmless.isEmpty() || !value.equalsIgnoreCase(harmless)) {
-      String instead = harmless.isEmpty() ? "" : " or say " + harmless;
-      throw new BadValue("is not supported yet: remove the line" + instead, value);
-    }
   }
 
   /** Redis takes any text; what is no address and no name would be understood by no peer. */
@@ -150,8 +127,7 @@ public final class SentinelDirectives {
     return id;
   }
 
-  /** The epoch itself, for lines. */
-  static List<List<String>> epoch(Epoch epoch) {
-    return one(epoch.toString());
+  private static void refuse(StateDraft draft, Arguments args) throws BadValue {
+    throw new BadValue("is not supported yet: remove the line", args.text(0));
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import java.nio.file.InvalidPathException;
 import java.util.Set;
 

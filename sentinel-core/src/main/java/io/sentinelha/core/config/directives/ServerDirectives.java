@@ -1,6 +1,9 @@
 package io.sentinelha.core.config.directives;
 
+import static io.sentinelha.core.config.directives.Directive.server;
+
 import io.sentinelha.core.cluster.PodLabels;
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.ServerSettings.ClientClass;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
 import io.sentinelha.core.config.ServerSettings.OutputLimit;
@@ -32,121 +35,104 @@ final class ServerDirectives {
       List.of(
           readEarlier("include", "<file or pattern>", "", "reads another file here"),
           readEarlier("dir", "<folder>", "the start folder", "where relative names start"),
-          one("port", "<port>", "26379", "TCP port for commands; 0 for none")
+          server("port", "<port>", "26379", "TCP port for commands; 0 for none")
               .to((draft, args) -> draft.port = args.port(0, "")),
-          new ServerDirective(
-              Directive.server(
+          server(
                   "bind",
                   "<address> ...",
                   "* -::*",
-                  "addresses to listen on; '-' in front: if there"),
-              0,
-              MOST_BIND_ADDRESSES,
-              (draft, args) ->
-                  draft.bind = args.texts().stream().filter(t -> !t.isEmpty()).toList()),
-          one("bind-source-addr", "<ip>", "", "source address of outgoing links")
+                  "addresses to listen on; '-' in front: if there")
+              .to(
+                  0,
+                  MOST_BIND_ADDRESSES,
+                  (draft, args) ->
+                      draft.bind = args.texts().stream().filter(t -> !t.isEmpty()).toList()),
+          server("bind-source-addr", "<ip>", "", "source address of outgoing links")
               .to((draft, args) -> draft.sourceAddress = optionalAddress(args)),
-          one("tcp-backlog", "<n>", "511", "connections waiting to be accepted")
+          server("tcp-backlog", "<n>", "511", "connections waiting to be accepted")
               .to((draft, args) -> draft.backlog = args.natural(0, 0)),
-          one("unixsocket", "<path>", "", "Unix socket for commands")
+          server("unixsocket", "<path>", "", "Unix socket for commands")
               .to((draft, args) -> draft.unixSocket = optional(args.text(0))),
-          one("unixsocketperm", "<octal>", "0", "mode of the Unix socket; 0 for the umask's choice")
+          server(
+                  "unixsocketperm",
+                  "<octal>",
+                  "0",
+                  "mode of the Unix socket; 0 for the umask's choice")
               .to((draft, args) -> draft.unixSocketMode = octal(args)),
-          one(
+          server(
                   "protected-mode",
                   "<yes|no>",
                   "no",
                   "serve only local clients while no password is set")
               .to((draft, args) -> draft.protectedMode = args.yesNo(0)),
-          new ServerDirective(
-              Directive.server(
-                      "requirepass", "<password>", "", "password of clients, and of links to peers")
-                  .hidden(),
-              1,
-              1,
-              (draft, args) -> draft.requirePass = optional(args.value(0))),
-          new ServerDirective(
-              Directive.server(
-                      UserDirective.NAME, "<name> <rule> ...", "", "who may log in, and do what")
-                  .hidden(),
-              1,
-              ANY,
-              UserDirective::apply),
-          one(UserDirective.FILE, "<path>", "", "file with users, instead of user lines")
-              .to(UserDirective::file),
-          one("maxclients", "<n>", "10000", "connections at a time")
+          server("requirepass", "<password>", "", "password of clients, and of links to peers")
+              .hidden()
+              .to((draft, args) -> draft.requirePass = optional(args.value(0))),
+          server(UserDirective.NAME, "<name> <rule> ...", "", "who may log in, and do what")
+              .hidden()
+              .to(1, ANY, UserDirective::apply),
+          server(UserDirective.FILE, "<path>", "", "file with users, instead of user lines")
+              .to((draft, args) -> draft.aclFile = args.readableFile(0, draft.directory)),
+          server("maxclients", "<n>", "10000", "connections at a time")
               .to((draft, args) -> draft.mostClients = args.integer(0, "", 1, MOST_CLIENTS)),
-          one("timeout", "<s>", "0", "disconnect idle clients after this; 0 for never")
+          server("timeout", "<s>", "0", "disconnect idle clients after this; 0 for never")
               .to((draft, args) -> draft.idleTimeout = seconds(args)),
-          one("tcp-keepalive", "<s>", "300", "probe idle connections this often; 0 for never")
+          server("tcp-keepalive", "<s>", "300", "probe idle connections this often; 0 for never")
               .to((draft, args) -> draft.keepalive = seconds(args)),
-          new ServerDirective(
-              Directive.server(
+          server(
                   "client-output-buffer-limit",
                   "<normal|replica|pubsub> <hard> <soft> <s> ...",
                   "normal 0 0 0 replica 256mb 64mb 60 pubsub 32mb 8mb 60",
-                  "when clients that read too slowly are disconnected"),
-              4,
-              ANY,
-              ServerDirectives::outputLimits),
-          new ServerDirective(
-              Directive.server(
-                  "rename-command", "<old> <new>", "", "calls one of our own commands otherwise"),
-              2,
-              2,
-              ServerDirectives::renameCommand),
-          one(
+                  "when clients that read too slowly are disconnected")
+              .to(4, ANY, ServerDirectives::outputLimits),
+          server("rename-command", "<old> <new>", "", "calls one of our own commands otherwise")
+              .to(2, 2, ServerDirectives::renameCommand),
+          server(
                   "acl-pubsub-default",
                   "<resetchannels|allchannels>",
                   "resetchannels",
                   "the channels that a new user begins with")
               .to((draft, args) -> draft.allChannels = args.choice(0, CHANNELS)),
-          one("acllog-max-len", "<n>", "128", "refusals that ACL LOG remembers")
+          server("acllog-max-len", "<n>", "128", "refusals that ACL LOG remembers")
               .to((draft, args) -> draft.aclLogLength = args.integer(0, "", 0, Long.MAX_VALUE)),
-          one(
+          server(
                   "loglevel",
                   "<debug|verbose|notice|warning|nothing>",
                   "notice",
                   "least that is logged")
               .to((draft, args) -> draft.logLevel = args.choice(0, names(LogLevel.values()))),
-          one("logfile", "<path>", "", "log file; empty for standard output")
+          server("logfile", "<path>", "", "log file; empty for standard output")
               .to(ServerDirectives::logFile),
-          one("syslog-enabled", "<yes|no>", "no", "log to syslog too")
+          server("syslog-enabled", "<yes|no>", "no", "log to syslog too")
               .to((draft, args) -> draft.syslog = args.yesNo(0)),
-          one("syslog-ident", "<name>", "redis", "name in syslog")
+          server("syslog-ident", "<name>", "redis", "name in syslog")
               .to((draft, args) -> draft.syslogIdent = args.line(0, "")),
-          one("syslog-facility", "<user|local0..local7>", "local0", "syslog facility")
+          server("syslog-facility", "<user|local0..local7>", "local0", "syslog facility")
               .to((draft, args) -> draft.syslogFacility = args.choice(0, facilities())),
-          one("daemonize", "<yes|no>", "no", "run in the background")
+          server("daemonize", "<yes|no>", "no", "run in the background")
               .to((draft, args) -> draft.daemonize = args.yesNo(0)),
-          one("pidfile", "<path>", "", "file with the process id")
+          server("pidfile", "<path>", "", "file with the process id")
               .to((draft, args) -> draft.pidFile = args.line(0, "")),
-          one(
+          server(
                   "supervised",
                   "<no|upstart|systemd|auto>",
                   "no",
                   "tell a supervisor of processes when ready")
               .to((draft, args) -> draft.supervised = args.choice(0, names(Supervision.values()))),
-          one("shutdown-timeout", "<s>", "10", "no effect: a shutdown takes less than a second")
+          server("shutdown-timeout", "<s>", "10", "no effect: a shutdown takes less than a second")
               .to((draft, args) -> draft.shutdownTimeout = seconds(args)),
-          new ServerDirective(
-              Directive.server(
+          server(
                   "shutdown-on-sigint",
                   "<default|save|nosave|now|force> ...",
                   "default",
-                  "no effect: everything is saved already"),
-              1,
-              ANY,
-              (draft, args) -> draft.onSigint = shutdownFlags(args)),
-          new ServerDirective(
-              Directive.server(
+                  "no effect: everything is saved already")
+              .to(1, ANY, (draft, args) -> draft.onSigint = shutdownFlags(args)),
+          server(
                   "shutdown-on-sigterm",
                   "<default|save|nosave|now|force> ...",
                   "default",
-                  "no effect: everything is saved already"),
-              1,
-              ANY,
-              (draft, args) -> draft.onSigterm = shutdownFlags(args)),
+                  "no effect: everything is saved already")
+              .to(1, ANY, (draft, args) -> draft.onSigterm = shutdownFlags(args)),
           own("metrics-port", "<port>", "0", "HTTP port for metrics, probes and status; 0 for none")
               .to((draft, args) -> draft.metricsPort = args.port(0, "")),
           own("metrics-bind", "<ip>", "127.0.0.1", "address of that port")
@@ -163,42 +149,26 @@ final class ServerDirectives {
                   "no",
                   "HTTPS on that port, with the certificates of tls-port")
               .to((draft, args) -> draft.metricsTls = args.yesNo(0)),
-          new ServerDirective(
-              own(
-                      "kubernetes-label-pods",
-                      "<selector> [<api-host:port> <account-folder>]",
-                      "",
-                      "label the master's pod among these; empty for none")
-                  .info(),
-              1,
-              3,
-              ServerDirectives::podLabels));
+          own(
+                  "kubernetes-label-pods",
+                  "<selector> [<api-host:port> <account-folder>]",
+                  "",
+                  "label the master's pod among these; empty for none")
+              .to(1, 3, ServerDirectives::podLabels));
 
   static final List<ServerDirective> ALL =
       Stream.of(OWN, TlsDirectives.ALL, ClusterDirectives.ALL).flatMap(List::stream).toList();
 
   private ServerDirectives() {}
 
-  /** A directive whose effect is still to be said. */
-  private record Named(Directive info) {
-    ServerDirective to(ServerDirective.Effect effect) {
-      return new ServerDirective(info, 1, 1, effect);
-    }
-  }
-
-  private static Named one(String name, String arguments, String standard, String summary) {
-    return new Named(Directive.server(name, arguments, standard, summary));
-  }
-
-  private static Named own(String name, String arguments, String standard, String summary) {
-    return new Named(Directive.server(name, arguments, standard, summary).own());
+  private static Directive own(String name, String arguments, String standard, String summary) {
+    return server(name, arguments, standard, summary).own();
   }
 
   /** What the {@code Expander} checks and carries out while it reads. */
   private static ServerDirective readEarlier(
       String name, String arguments, String standard, String summary) {
-    Directive info = Directive.server(name, arguments, standard, summary);
-    return new ServerDirective(info, 0, ANY, (draft, args) -> {});
+    return server(name, arguments, standard, summary).to(0, ANY, (draft, args) -> {});
   }
 
   private static Optional<String> optional(String text) {
@@ -300,12 +270,7 @@ final class ServerDirectives {
   }
 
   private static void tokenFile(ServerDraft draft, Arguments args) throws BadValue {
-    String name = args.line(0, "");
-    if (!name.isEmpty() && !Files.isReadable(draft.directory.resolve(name))) {
-      throw new BadValue(ThisMachine.NOT_READABLE, name);
-    }
-    draft.metricsTokenFile =
-        name.isEmpty() ? Optional.empty() : Optional.of(draft.directory.resolve(name));
+    draft.metricsTokenFile = args.readableFile(0, draft.directory).map(draft.directory::resolve);
   }
 
   private static void podLabels(ServerDraft draft, Arguments args) throws BadValue {

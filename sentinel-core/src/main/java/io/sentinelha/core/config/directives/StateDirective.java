@@ -1,5 +1,6 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.engine.IpLiteral;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +46,18 @@ public record StateDirective<D, V>(
   /** Carries the directive out. */
   interface Effect<D> {
     void apply(D draft, Arguments arguments) throws BadValue;
+  }
+
+  /** A directive of one argument whose line is always written. */
+  static <D, V> StateDirective<D, V> always(
+      Directive info, Effect<D> effect, Function<V, List<List<String>>> show) {
+    return new StateDirective<>(info, 1, 1, Shape.ALWAYS, effect, show, draft -> {});
+  }
+
+  /** A directive of one argument whose line is not added for the default value. */
+  static <D, V> StateDirective<D, V> optional(
+      Directive info, Effect<D> effect, Function<V, List<List<String>>> show) {
+    return new StateDirective<>(info, 1, 1, Shape.UNLESS_STANDARD, effect, show, draft -> {});
   }
 
   public String name() {

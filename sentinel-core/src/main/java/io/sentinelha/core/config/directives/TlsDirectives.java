@@ -1,7 +1,8 @@
 package io.sentinelha.core.config.directives;
 
+import static io.sentinelha.core.config.directives.Directive.server;
+
 import io.netty.handler.ssl.SslContextBuilder;
-import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.resp.net.TlsFiles;
 import java.io.IOException;
@@ -16,16 +17,10 @@ public final class TlsDirectives {
 
   static final List<ServerDirective> ALL =
       List.of(
-          new ServerDirective(
-              Directive.server(PORT, "<port>", "0", "TLS port for commands; 0 for none"),
-              1,
-              1,
-              (draft, args) -> draft.tlsPort = args.port(0, "")),
-          new ServerDirective(
-              Directive.server(LINKS, "<yes|no>", "no", "TLS on links to nodes and peers"),
-              1,
-              1,
-              (draft, args) -> draft.tlsLinks = args.yesNo(0)),
+          server(PORT, "<port>", "0", "TLS port for commands; 0 for none")
+              .to((draft, args) -> draft.tlsPort = args.port(0, "")),
+          server(LINKS, "<yes|no>", "no", "TLS on links to nodes and peers")
+              .to((draft, args) -> draft.tlsLinks = args.yesNo(0)),
           file("tls-cert-file", "our certificate, PEM"),
           file("tls-key-file", "its key"),
           password("tls-key-file-pass"),
@@ -40,14 +35,12 @@ public final class TlsDirectives {
   private TlsDirectives() {}
 
   private static ServerDirective file(String name, String summary) {
-    return new ServerDirective(
-        Directive.server(name, "<path>", "", summary),
-        1,
-        1,
-        (draft, args) -> {
-          String text = args.line(0, "");
-          put(draft, name, text.isEmpty() ? "" : draft.directory.resolve(text).toString(), "");
-        });
+    return server(name, "<path>", "", summary)
+        .to(
+            (draft, args) -> {
+              String text = args.line(0, "");
+              put(draft, name, text.isEmpty() ? "" : draft.directory.resolve(text).toString(), "");
+            });
   }
 
   /** What holds anyway need not be remembered. */
@@ -60,32 +53,24 @@ public final class TlsDirectives {
   }
 
   private static ServerDirective password(String name) {
-    return new ServerDirective(
-        Directive.server(name, "<password>", "", "password of the key").hidden(),
-        1,
-        1,
-        (draft, args) -> put(draft, name, args.value(0), ""));
+    return server(name, "<password>", "", "password of the key")
+        .hidden()
+        .to((draft, args) -> put(draft, name, args.value(0), ""));
   }
 
   private static ServerDirective clients() {
     String name = "tls-auth-clients";
     List<String> words = List.of("yes", "no", "optional");
-    return new ServerDirective(
-        Directive.server(name, "<yes|no|optional>", "yes", "whether clients need a certificate"),
-        1,
-        1,
-        (draft, args) ->
-            put(draft, name, args.choice(0, Arguments.choices(words, word -> word)), "yes"));
+    return server(name, "<yes|no|optional>", "yes", "whether clients need a certificate")
+        .to(
+            (draft, args) ->
+                put(draft, name, args.choice(0, Arguments.choices(words, word -> word)), "yes"));
   }
 
   private static ServerDirective protocols() {
     String name = "tls-protocols";
-    return new ServerDirective(
-        Directive.server(
-            name, "\"TLSv1.2 TLSv1.3\"", "", "versions that are spoken; empty for both"),
-        1,
-        1,
-        (draft, args) -> put(draft, name, args.line(0, ""), ""));
+    return server(name, "\"TLSv1.2 TLSv1.3\"", "", "versions that are spoken; empty for both")
+        .to((draft, args) -> put(draft, name, args.line(0, ""), ""));
   }
 
   /** Why there can be no TLS where it is wanted: the directive that wants it, and the reason. */
@@ -108,9 +93,7 @@ public final class TlsDirectives {
       }
       return Optional.empty();
     } catch (IllegalArgumentException | IOException e) {
-      Origin origin = result.origins.getOrDefault(asking, new Origin("state file", 0));
-      String rule = "cannot be had: " + e.getMessage();
-      return Optional.of(new Problem(origin, asking, Optional.empty(), rule, Optional.empty()));
+      return Optional.of(result.problem(asking, "cannot be had: " + e.getMessage()));
     }
   }
 }

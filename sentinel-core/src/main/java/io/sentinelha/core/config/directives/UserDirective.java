@@ -1,12 +1,11 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.DefaultUser;
-import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.resp.acl.RuleReader;
 import io.sentinelha.resp.acl.RuleReader.Login;
 import io.sentinelha.resp.server.CommandTable;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,17 +38,8 @@ public final class UserDirective {
     }
   }
 
-  /** Users come either from lines or from a file, as in Redis. */
-  static void file(ServerDraft draft, Arguments args) throws BadValue {
-    String name = args.line(0, "");
-    if (!name.isEmpty() && !Files.isReadable(draft.directory.resolve(name))) {
-      throw new BadValue(ThisMachine.NOT_READABLE, name);
-    }
-    draft.aclFile = name.isEmpty() ? Optional.empty() : Optional.of(name);
-  }
-
   /**
-   * Why no supervisor starts with the file of users.
+   * Why no supervisor starts with the file of users. As in Redis, it excludes user lines.
    *
    * @param isHere whether the file is one of this machine, and can be read
    */
@@ -65,9 +55,7 @@ public final class UserDirective {
       }
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      Origin origin = result.origins.getOrDefault(FILE, new Origin("state file", 0));
-      String rule = "cannot be used: " + e.getMessage();
-      return Optional.of(new Problem(origin, FILE, Optional.empty(), rule, Optional.empty()));
+      return Optional.of(result.problem(FILE, "cannot be used: " + e.getMessage()));
     }
   }
 

@@ -14,22 +14,19 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.resp.lines.IoReason;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** Finds what is allowed and yet hardly meant. */
 final class Checks {
 
   private final Interpretation result;
-  private final List<Problem> warnings = new ArrayList<>();
 
   private Checks(Interpretation result) {
     this.result = result;
   }
 
-  /** Warnings about values that do not go together. */
-  static List<Problem> of(Interpretation result) {
+  /** Adds warnings about values that do not go together. */
+  static void checkValues(Interpretation result) {
     Checks checks = new Checks(result);
     checks.passwordThatIsNotAsked();
     checks.nobodyGetsIn();
@@ -40,36 +37,33 @@ final class Checks {
       checks.refusalRuleThatComesLate(primary);
       checks.selfAmongPeers(primary);
     }
-    return checks.warnings;
   }
 
-  /** Warnings about the file itself. */
-  static List<Problem> ofFile(Interpretation result, Sources sources) throws ConfigException {
+  /** Adds warnings about the file itself. */
+  static void checkFile(Interpretation result, Sources sources) throws ConfigException {
     Checks checks = new Checks(result);
     try {
       Path file = sources.file();
       if (checks.hasSecrets() && sources.files().isReadableByAll(file)) {
-        checks.warnings.add(
+        result.warnings.add(
             Problem.ofFile(
                 sources.name(), "holds passwords and can be read by everybody: chmod 600"));
       }
       if (!sources.isFixed() && sources.files().isMountPoint(file)) {
-        checks.warnings.add(
+        result.warnings.add(
             Problem.ofFile(
                 sources.name(),
                 "is mounted by itself, so it is overwritten in place, and a loss of power may tear it: mount its folder instead, or use --state-dir"));
       } else if (!sources.isFixed() && !sources.files().isWritable(file.resolveSibling(""))) {
-        checks.warnings.add(
+        result.warnings.add(
             Problem.ofFile(
                 sources.name(),
                 "stands in a folder that cannot be written: saving will fail, because a new file is"
                     + " made beside the old one"));
       }
     } catch (IOException e) {
-      throw new ConfigException(
-          List.of(Problem.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")")));
+      throw ConfigException.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
     }
-    return checks.warnings;
   }
 
   private boolean hasSecrets() {
@@ -178,6 +172,6 @@ final class Checks {
     String key = primary.map(name -> "sentinel " + directive + " " + name).orElse(directive);
     Origin origin = result.origins.getOrDefault(key, new Origin("state file", 0));
     Optional<String> shown = value.isEmpty() ? Optional.empty() : Optional.of(value);
-    warnings.add(new Problem(origin, directive, primary, rule, shown));
+    result.warnings.add(new Problem(origin, directive, primary, rule, shown));
   }
 }

@@ -1,18 +1,20 @@
 package io.sentinelha.core.config.reading;
 
 import io.sentinelha.core.config.ConfigException;
-import io.sentinelha.core.config.ConfigSource;
-import io.sentinelha.core.config.FileOps;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.directives.ClusterDirectives;
+import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.config.directives.Expansion;
 import io.sentinelha.core.config.directives.Interpretation;
+import io.sentinelha.core.config.directives.Statement;
 import io.sentinelha.core.config.directives.ThisMachine;
 import io.sentinelha.core.config.directives.TlsDirectives;
 import io.sentinelha.core.config.directives.UserDirective;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
+import io.sentinelha.resp.lines.Slips;
+import io.sentinelha.resp.lines.Words;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -29,16 +32,8 @@ public final class ConfigReader {
   private final Sources sources;
   private final List<Problem> problems = new ArrayList<>();
 
-  private ConfigReader(Sources sources) {
+  public ConfigReader(Sources sources) {
     this.sources = sources;
-  }
-
-  public static ConfigReader of(ConfigSource source, FileOps files) throws ConfigException {
-    return of(Sources.open(source, files));
-  }
-
-  public static ConfigReader of(Sources sources) {
-    return new ConfigReader(sources);
   }
 
   /**
@@ -53,10 +48,6 @@ public final class ConfigReader {
       List<String> lines,
       Map<String, List<List<String>>> server,
       List<String> removed) {}
-
-  public Loaded read(Supplier<String> newId) throws ConfigException {
-    return read(newId, false);
-  }
 
   /**
    * @param elsewhere whether the file is meant for another machine
@@ -83,16 +74,32 @@ public final class ConfigReader {
     if (!problems.isEmpty()) {
       throw new ConfigException(problems);
     }
-    result.warnings.addAll(ValueWarnings.of(expansion.statements()));
+    expansion.statements().forEach(statement -> warnOfSlips(statement, result));
     if (lines.size() == 1 && lines.get(0).indexOf('\r') >= 0) {
       String rule = "has lines that end in CR alone, so all of it is one line: end them in LF";
       result.warnings.add(Problem.ofFile(sources.name(), rule));
     }
-    result.warnings.addAll(Checks.of(result));
+    Checks.checkValues(result);
     if (sources.hasFile()) {
-      result.warnings.addAll(Checks.ofFile(result, sources));
+      Checks.checkFile(result, sources);
     }
     return new Loaded(config(result, newId), lines, serverValues(side, result), side.removed());
+  }
+
+  /** Warns of values that were hardly meant as they stand. */
+  private static void warnOfSlips(Statement statement, Interpretation result) {
+    List<String> arguments = statement.arguments();
+    boolean isSentinel = statement.name().equals("sentinel") && !arguments.isEmpty();
+    String directive = isSentinel ? Interpreter.word(statement) : statement.name();
+    boolean hasPrimary = isSentinel && Directives.primary(directive).isPresent();
+    Optional<String> primary =
+        hasPrimary && arguments.size() > 1
+            ? Optional.of(Words.toAnyText(arguments.get(1)))
+            : Optional.empty();
+    for (String word : arguments) {
+      Slips.inValue(Words.toAnyText(word))
+          .ifPresent(rule -> result.warn(statement.origin(), directive, primary, rule));
+    }
   }
 
   private List<String> mainLines() throws ConfigException {
@@ -102,13 +109,11 @@ public final class ConfigReader {
     try {
       byte[] content = sources.files().read(sources.file());
       if (Lines.isUtf16(content)) {
-        String rule = "is UTF-16: save it as UTF-8";
-        throw new ConfigException(List.of(Problem.ofFile(sources.name(), rule)));
+        throw ConfigException.ofFile(sources.name(), "is UTF-16: save it as UTF-8");
       }
       return Lines.of(content);
     } catch (IOException e) {
-      String rule = "cannot be read (" + IoReason.of(e) + ")";
-      throw new ConfigException(List.of(Problem.ofFile(sources.name(), rule)));
+      throw ConfigException.ofFile(sources.name(), "cannot be read (" + IoReason.of(e) + ")");
     }
   }
 

@@ -1,11 +1,11 @@
 package io.sentinelha.core.config.reading;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.FileOps;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.directives.Appendix;
 import io.sentinelha.core.config.directives.Arguments;
-import io.sentinelha.core.config.directives.BadValue;
 import io.sentinelha.core.config.directives.Expansion;
 import io.sentinelha.core.config.directives.Statement;
 import io.sentinelha.core.config.directives.ThisMachine;

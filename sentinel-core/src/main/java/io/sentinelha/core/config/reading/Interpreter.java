@@ -1,11 +1,10 @@
 package io.sentinelha.core.config.reading;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.Origin;
-import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.SentinelConfig;
 import io.sentinelha.core.config.directives.Arguments;
-import io.sentinelha.core.config.directives.BadValue;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.config.directives.Expansion;
@@ -159,7 +158,7 @@ public final class Interpreter {
       name = arguments.count() == 0 ? "" : arguments.text(0);
       arguments.requireCount(4, 4, monitor.info().argumentForm());
       if (statement.isExternal() && removed.contains(name)) {
-        result.warnings.add(passedOver(statement, name));
+        passOver(statement, name);
         return;
       }
       checkName(name);
@@ -188,14 +187,13 @@ public final class Interpreter {
         : new BadValue("must stand once, and stands at " + place);
   }
 
-  private static Problem passedOver(Statement statement, String name) {
-    return new Problem(
+  private void passOver(Statement statement, String name) {
+    result.warn(
         statement.origin(),
         PrimaryDirectives.MONITOR,
         Optional.of(name),
         "is passed over: the master was removed at run time; delete this line, or delete the name"
-            + " under \"removed\" in the state file to watch it again",
-        Optional.empty());
+            + " under \"removed\" in the state file to watch it again");
   }
 
   /**
@@ -213,14 +211,12 @@ public final class Interpreter {
 
   private void warnOfBlanks(Statement statement, String name) {
     if (name.codePoints().anyMatch(Character::isWhitespace)) {
-      result.warnings.add(
-          new Problem(
-              statement.origin(),
-              PrimaryDirectives.MONITOR,
-              Optional.of(name),
-              "should have a name without blanks: Redis before 8.6 writes it unquoted and then"
-                  + " cannot start, and events with it are ambiguous",
-              Optional.empty()));
+      result.warn(
+          statement.origin(),
+          PrimaryDirectives.MONITOR,
+          Optional.of(name),
+          "should have a name without blanks: Redis before 8.6 writes it unquoted and then"
+              + " cannot start, and events with it are ambiguous");
     }
   }
 
@@ -272,13 +268,11 @@ public final class Interpreter {
   private void said(Statement statement, Directive directive, String key, boolean once) {
     Origin before = result.origins.put(key, statement.origin());
     if (once && before != null && before.file().equals(statement.origin().file())) {
-      result.warnings.add(
-          new Problem(
-              before,
-              directive.name(),
-              Optional.empty(),
-              "has no effect: " + statement.origin() + " says it again",
-              Optional.empty()));
+      result.warn(
+          before,
+          directive.name(),
+          Optional.empty(),
+          "has no effect: " + statement.origin() + " says it again");
     }
   }
 }

@@ -1,9 +1,9 @@
 package io.sentinelha.core.config.reading;
 
+import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.directives.Arguments;
-import io.sentinelha.core.config.directives.BadValue;
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.config.directives.Interpretation;
@@ -56,7 +56,9 @@ public final class Overlay {
       return;
     }
     List<List<String>> said = result.serverArguments.getOrDefault(name, List.of());
-    if (isInForce(name, Optional.empty(), said, replacement)) {
+    if (!said.equals(replacement.over()) && !said.equals(replacement.value())) {
+      overruled(name, Optional.empty());
+    } else {
       attempt(
           directive.get().info(),
           Optional.empty(),
@@ -88,8 +90,8 @@ public final class Overlay {
     defining.ifPresent(replacement -> define(name, replacement.value().get(0)));
     PrimaryDraft draft = result.state.primaries.get(name);
     if (draft == null) {
-      result.warnings.add(
-          problem("", Optional.of(name), "is ignored: no line watches this master any more"));
+      result.warn(
+          origin, "", Optional.of(name), "is ignored: no line watches this master any more");
       return;
     }
     values.keySet().stream()
@@ -184,29 +186,17 @@ public final class Overlay {
         : one.equals(other);
   }
 
-  private boolean isInForce(
-      String name, Optional<String> primary, List<List<String>> said, Replacement replacement) {
-    if (!said.equals(replacement.over()) && !said.equals(replacement.value())) {
-      overruled(name, primary);
-      return false;
-    }
-    return true;
-  }
-
   private void overruled(String name, Optional<String> primary) {
-    result.warnings.add(
-        problem(
-            name,
-            primary,
-            "is ignored: the configuration was changed after this value was set at run time"));
+    result.warn(
+        origin,
+        name,
+        primary,
+        "is ignored: the configuration was changed after this value was set at run time");
   }
 
   private void unknown(String name) {
-    problems.add(problem(name, Optional.empty(), "is no directive: another release wrote it"));
-  }
-
-  private Problem problem(String name, Optional<String> primary, String rule) {
-    return new Problem(origin, name, primary, rule, Optional.empty());
+    String rule = "is no directive: another release wrote it";
+    problems.add(new Problem(origin, name, Optional.empty(), rule, Optional.empty()));
   }
 
   private interface Attempt {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.Origin;
@@ -51,14 +50,10 @@ public final class SideFileFormat {
     ObjectNode root = MAPPER.createObjectNode();
     root.put("format", FORMAT);
     root.put("version", VERSION);
-    putUnlessEmpty(root, "server", replacements(side.server()));
-    putUnlessEmpty(root, "sentinel", replacements(side.sentinel()));
-    ObjectNode primaries = MAPPER.createObjectNode();
-    side.primaries().forEach((name, values) -> primaries.set(name, replacements(values)));
-    putUnlessEmpty(root, "primaries", primaries);
-    ArrayNode removed = MAPPER.createArrayNode();
-    side.removed().forEach(removed::add);
-    putUnlessEmpty(root, "removed", removed);
+    putUnlessEmpty(root, "server", MAPPER.valueToTree(side.server()));
+    putUnlessEmpty(root, "sentinel", MAPPER.valueToTree(side.sentinel()));
+    putUnlessEmpty(root, "primaries", MAPPER.valueToTree(side.primaries()));
+    putUnlessEmpty(root, "removed", MAPPER.valueToTree(side.removed()));
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.createGenerator(text)) {
       // A password that is not UTF-8 holds half surrogate pairs, which only an escape can say.
@@ -74,26 +69,6 @@ public final class SideFileFormat {
     if (!child.isEmpty()) {
       parent.set(field, child);
     }
-  }
-
-  private static ObjectNode replacements(Map<String, Replacement> values) {
-    ObjectNode node = MAPPER.createObjectNode();
-    values.forEach(
-        (directive, replacement) -> {
-          ObjectNode both = node.putObject(directive);
-          both.set("value", lines(replacement.value()));
-          both.set("over", lines(replacement.over()));
-        });
-    return node;
-  }
-
-  private static ArrayNode lines(List<List<String>> lines) {
-    ArrayNode node = MAPPER.createArrayNode();
-    for (List<String> line : lines) {
-      ArrayNode words = node.addArray();
-      line.forEach(words::add);
-    }
-    return node;
   }
 
   /**
@@ -112,7 +87,7 @@ public final class SideFileFormat {
           "is not JSON at column " + column + " (" + e.getOriginalMessage() + ")" + REMEDY;
       throw new ConfigException(List.of(Problem.ofLine(new Origin(name, line), rule)));
     } catch (IOException e) {
-      throw new ConfigException(List.of(Problem.ofFile(name, "cannot be read: " + e)));
+      throw ConfigException.ofFile(name, "cannot be read: " + e);
     }
   }
 
@@ -130,7 +105,7 @@ public final class SideFileFormat {
           root.path("version").isInt() && root.path("version").intValue() == VERSION,
           "\"version\" is not " + VERSION + ": another release wrote it");
       Map<String, Map<String, Replacement>> primaries = new LinkedHashMap<>();
-      for (Map.Entry<String, JsonNode> entry : fields(root, "primaries")) {
+      for (Map.Entry<String, JsonNode> entry : fieldsOf(root.path("primaries"), "primaries")) {
         primaries.put(entry.getKey(), replacements(entry.getValue(), entry.getKey()));
       }
       return new SideFile(
@@ -150,11 +125,6 @@ public final class SideFileFormat {
         values.put(entry.getKey(), new Replacement(value, over));
       }
       return values;
-    }
-
-    private List<Map.Entry<String, JsonNode>> fields(JsonNode root, String field)
-        throws ConfigException {
-      return fieldsOf(root.path(field), field);
     }
 
     private List<Map.Entry<String, JsonNode>> fieldsOf(JsonNode node, String where)
@@ -185,7 +155,7 @@ public final class SideFileFormat {
 
     private void require(boolean holds, String fault) throws ConfigException {
       if (!holds) {
-        throw new ConfigException(List.of(Problem.ofFile(name, "is damaged: " + fault + REMEDY)));
+        throw ConfigException.ofFile(name, "is damaged: " + fault + REMEDY);
       }
     }
   }

@@ -4,7 +4,6 @@ import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigSource;
 import io.sentinelha.core.config.FileOps;
 import io.sentinelha.core.config.Origin;
-import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Appendix;
 import io.sentinelha.core.config.directives.ClusterDirectives;
@@ -37,12 +36,10 @@ public final class Sources {
 
   public static Sources open(ConfigSource source, FileOps files) throws ConfigException {
     if (source.file().isEmpty() && source.stateDirectory().isEmpty()) {
-      throw new ConfigException(
-          List.of(
-              Problem.ofLine(
-                  Origin.COMMAND_LINE,
-                  "must begin with a configuration file: what a supervisor may not forget is kept"
-                      + " in it")));
+      throw ConfigException.ofFile(
+          Origin.COMMAND_LINE.file(),
+          "must begin with a configuration file: what a supervisor may not forget is kept"
+              + " in it");
     }
     CommandLine commandLine = CommandLine.of(source.arguments());
     List<Appendix> appendices = new ArrayList<>();
@@ -58,8 +55,7 @@ public final class Sources {
     try {
       return Lines.of(source.stdin().readAllBytes());
     } catch (IOException e) {
-      String rule = "cannot be read (" + IoReason.of(e) + ")";
-      throw new ConfigException(List.of(Problem.ofFile("stdin", rule)));
+      throw ConfigException.ofFile("stdin", "cannot be read (" + IoReason.of(e) + ")");
     }
   }
 

@@ -1,6 +1,5 @@
-package io.sentinelha.core.config.directives;
+package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.Problem;
 import java.util.Optional;
 
 /** An argument that breaks a rule of its directive. The reader knows where it stands. */

@@ -4,15 +4,18 @@ import io.sentinelha.core.config.directives.Directive.Effect;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
-/** Directives as Markdown. */
-final class DirectiveTables {
+/** Prints the tables of directives in the manual, and finds directives by name. */
+public final class DirectiveTables {
 
   private DirectiveTables() {}
 
-  static String print(List<Directive> directives) {
+  public static String toMarkdown() {
+    List<Directive> directives = Directives.all();
     StringBuilder page = new StringBuilder();
     List<Directive> cluster = directives.stream().filter(Directive::isAboutCluster).toList();
     List<Directive> others = directives.stream().filter(d -> !d.isAboutCluster()).toList();
@@ -88,5 +91,13 @@ final class DirectiveTables {
 
   private static String code(String text) {
     return "`" + text + "`";
+  }
+
+  /** A directive by name or alias: in any case, with or without "sentinel". */
+  public static Optional<Directive> find(String name) {
+    String word = name.toLowerCase(Locale.ROOT).replaceFirst("^sentinel\\s+", "").strip();
+    return Directives.all().stream()
+        .filter(d -> d.name().equals(word) || d.aliases().contains(word))
+        .findFirst();
   }
 }
