@@ -185,28 +185,8 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   }
 
   @Override
-  public boolean isUnix() {
-    return false;
-  }
-
-  @Override
   public int descriptor() {
     Channel to = channel;
     return to == null ? -1 : Names.descriptor(to);
-  }
-
-  @Override
-  public int queryBytes() {
-    return 0;
-  }
-
-  @Override
-  public int queryFree() {
-    return 0;
-  }
-
-  @Override
-  public long outputBytes() {
-    return 0;
   }
 }

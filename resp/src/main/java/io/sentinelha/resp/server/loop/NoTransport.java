@@ -31,27 +31,7 @@ public class NoTransport implements Transport {
   }
 
   @Override
-  public boolean isUnix() {
-    return false;
-  }
-
-  @Override
   public int descriptor() {
     return -1;
-  }
-
-  @Override
-  public int queryBytes() {
-    return 0;
-  }
-
-  @Override
-  public int queryFree() {
-    return 0;
-  }
-
-  @Override
-  public long outputBytes() {
-    return 0;
   }
 }

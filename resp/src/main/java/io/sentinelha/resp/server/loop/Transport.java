@@ -24,19 +24,27 @@ public interface Transport {
   /** See {@link #remote}. */
   String local();
 
-  boolean isUnix();
+  default boolean isUnix() {
+    return false;
+  }
 
   /** Of the connection, unique while it lives. */
   int descriptor();
 
   /** Bytes of requests that have arrived and not been run. */
-  int queryBytes();
+  default int queryBytes() {
+    return 0;
+  }
 
   /** Bytes that the buffer for requests has room for beside them. */
-  int queryFree();
+  default int queryFree() {
+    return 0;
+  }
 
   /** Bytes of output that have not left. */
-  long outputBytes();
+  default long outputBytes() {
+    return 0;
+  }
 
   /** Whether more output would leave soon; if not, {@link Feed#room} is told when it would. */
   default boolean hasRoom() {
