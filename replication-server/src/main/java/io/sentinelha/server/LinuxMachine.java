@@ -9,11 +9,8 @@ import java.nio.file.Path;
 
 /** Reads what Linux tells under /proc; zeros elsewhere. */
 final class LinuxMachine implements Machine {
-
   private static final long PAGE = 4096;
   private static final long TICK_MICROS = 10_000;
-
-  LinuxMachine() {}
 
   @Override
   public long residentBytes() {

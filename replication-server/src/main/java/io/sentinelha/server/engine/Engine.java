@@ -30,8 +30,12 @@ import io.sentinelha.server.observe.Observation;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.arena.Pages;
 import io.sentinelha.server.store.collection.Forms;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +66,15 @@ public final class Engine extends CommandServer {
   private final Eviction eviction;
   private final ClientEviction clientEviction;
   private final Invalidations invalidations;
-  private final DataHooks hooks = new DataHooks();
+
   private final Databases databases;
+
+  // Filled by the Registry.
+  final List<Runnable> onFlushAll = new ArrayList<>();
+  final List<Consumer<Boolean>> roleListeners = new ArrayList<>();
+  final List<EndStep> endSteps = new ArrayList<>();
+  final Map<String, Handler> debuggers = new HashMap<>();
+
   private IntConsumer end = status -> {};
   private boolean replica;
   private long changes;
@@ -94,7 +105,7 @@ public final class Engine extends CommandServer {
     databases.register(registry());
     registry.setting(new EventsSetting(notifications));
     registry.setting(new RenameSetting(commands()).fixed());
-    observed = new Observation(this, stats, executor::isInScript, registry());
+    observed = new Observation(this, stats, registry());
     invalidations = new Invalidations(this, executor, registry());
     ReadyKeys ready = new ReadyKeys();
     keys =
@@ -168,12 +179,15 @@ public final class Engine extends CommandServer {
   }
 
   @Nullable CommandError endNow(EndStep.Wish wish) {
-    CommandError refusal = hooks.beforeEnd(wish);
-    if (refusal == null) {
-      pause().hold(this); // A write behind the last save would be acknowledged and lost.
-      end.accept(0);
+    for (EndStep step : endSteps) {
+      CommandError refusal = step.beforeEnd(wish);
+      if (refusal != null && !wish.force()) {
+        return refusal;
+      }
     }
-    return refusal;
+    pause().hold(this); // A write behind the last save would be acknowledged and lost.
+    end.accept(0);
+    return null;
   }
 
   /** Asks the owner to end the server now, because it cannot go on. */
@@ -282,7 +296,7 @@ public final class Engine extends CommandServer {
   public void replica(boolean yes) {
     replica = yes;
     keys.mayExpire(!yes);
-    hooks.role(yes);
+    roleListeners.forEach(listener -> listener.accept(yes));
   }
 
   @Override
@@ -307,19 +321,14 @@ public final class Engine extends CommandServer {
 
   // --- The turn ---
 
-  /** What the families have registered for certain moments. */
-  DataHooks hooks() {
-    return hooks;
-  }
-
   /** What a word behind DEBUG does; null if nothing. */
   public @Nullable Handler debugger(String lowerCaseWord) {
-    return hooks.debugger(lowerCaseWord);
+    return debuggers.get(lowerCaseWord);
   }
 
   /** All keys of all databases were deleted at once. */
   public void flushedAll() {
-    hooks.flushedAll();
+    onFlushAll.forEach(Runnable::run);
   }
 
   /** Ten times a second. */

@@ -81,19 +81,19 @@ public final class Registry {
 
   /** Tells whether another server is followed, whenever that is said anew. */
   public Registry onRole(Consumer<Boolean> listener) {
-    engine.hooks().addRoleListener(listener);
+    engine.roleListeners.add(listener);
     return this;
   }
 
   /** Runs something after FLUSHALL has deleted everything. */
   public Registry onFlushAll(Runnable task) {
-    engine.hooks().addOnFlushAll(task);
+    engine.onFlushAll.add(task);
     return this;
   }
 
   /** Does something before the server may end. */
   public Registry beforeEnd(EndStep step) {
-    engine.hooks().addEndStep(step);
+    engine.endSteps.add(step);
     return this;
   }
 
@@ -105,7 +105,9 @@ public final class Registry {
 
   /** Says what a word behind DEBUG does. */
   public Registry debug(String lowerCaseWord, Handler handler) {
-    engine.hooks().addDebugger(lowerCaseWord, handler);
+    if (engine.debuggers.put(lowerCaseWord, handler) != null) {
+      throw new IllegalStateException("DEBUG has two handlers for " + lowerCaseWord);
+    }
     return this;
   }
 

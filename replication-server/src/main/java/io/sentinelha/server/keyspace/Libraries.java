@@ -13,14 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The sources of the libraries of functions, which are saved and replicated with the data. */
 public final class Libraries {
-
   private static final String NAME = "name=";
 
   private final Map<String, byte[]> sources = new LinkedHashMap<>();
 
   private long version;
-
-  public Libraries() {}
 
   /** Another one after every change. */
   public long version() {

@@ -8,15 +8,12 @@ import io.sentinelha.server.store.KeyBatch;
  * the protocol than that needs: whatever it does not understand it leaves to those who run it.
  */
 public final class LookAhead {
-
   private static final int UNREADABLE = -1;
 
   private final KeyBatch keys = new KeyBatch();
 
   /** Behind the number that {@link #number} has read. */
   private int next;
-
-  public LookAhead() {}
 
   /**
    * Touches the keys of some of the requests in {@code bytes[from, to)}.

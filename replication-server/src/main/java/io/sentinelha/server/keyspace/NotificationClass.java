@@ -1,9 +1,7 @@
 package io.sentinelha.server.keyspace;
 
-/** Kinds of keyspace events, with their letters in notify-keyspace-events. */
+/** Kinds of keyspace events, in the order in which notify-keyspace-events lists their letters. */
 public enum NotificationClass {
-  KEYSPACE('K', 1),
-  KEYEVENT('E', 2),
   GENERIC('g', 4),
   STRING('$', 8),
   LIST('l', 16),
@@ -13,9 +11,11 @@ public enum NotificationClass {
   EXPIRED('x', 256),
   EVICTED('e', 512),
   STREAM('t', 1024),
-  MISS('m', 2048),
   MODULE('d', 4096),
-  NEW('n', 8192);
+  NEW('n', 8192),
+  KEYSPACE('K', 1),
+  KEYEVENT('E', 2),
+  MISS('m', 2048);
 
   private final char letter;
   private final int bit;

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.server.PubSub;
 import java.util.Arrays;
-import java.util.List;
 
 /** Keyspace events: messages on channels named after a key or an event. */
 public final class Notifications {
@@ -65,28 +64,11 @@ public final class Notifications {
     if (all) {
       text.append('A');
     }
-    for (NotificationClass kind : LETTER_ORDER) {
+    for (NotificationClass kind : NotificationClass.values()) {
       if (isEnabled(kind) && !(all && kind.isInAll())) {
         text.append(kind.letter());
       }
     }
     return text.toString();
   }
-
-  private static final List<NotificationClass> LETTER_ORDER =
-      List.of(
-          NotificationClass.GENERIC,
-          NotificationClass.STRING,
-          NotificationClass.LIST,
-          NotificationClass.SET,
-          NotificationClass.HASH,
-          NotificationClass.ZSET,
-          NotificationClass.EXPIRED,
-          NotificationClass.EVICTED,
-          NotificationClass.STREAM,
-          NotificationClass.MODULE,
-          NotificationClass.NEW,
-          NotificationClass.KEYSPACE,
-          NotificationClass.KEYEVENT,
-          NotificationClass.MISS);
 }

@@ -13,7 +13,6 @@ import java.util.List;
  * it is, several between MULTI and EXEC.
  */
 public final class Propagator {
-
   private static final byte[] MULTI = "*1\r\n$5\r\nMULTI\r\n".getBytes(ISO_8859_1);
   private static final byte[] EXEC = "*1\r\n$4\r\nEXEC\r\n".getBytes(ISO_8859_1);
   private static final byte[] SELECT = "SELECT".getBytes(ISO_8859_1);
@@ -29,8 +28,6 @@ public final class Propagator {
   private int firstDb = Propagation.NO_DATABASE;
 
   private int lastDb = Propagation.NO_DATABASE;
-
-  public Propagator() {}
 
   public void add(Propagation sink) {
     sinks.add(sink);

@@ -4,7 +4,6 @@ import io.sentinelha.resp.server.stats.Stats;
 
 /** What is counted of keys and replication. */
 public final class DataStats extends Stats {
-
   public long expired;
   public long evicted;
   public long evictedClients;
@@ -28,8 +27,6 @@ public final class DataStats extends Stats {
   public long replicationBytesIn;
 
   public long replicationBytesOut;
-
-  public DataStats() {}
 
   @Override
   public void reset() {

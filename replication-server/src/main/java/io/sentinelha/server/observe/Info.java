@@ -11,19 +11,7 @@ import java.util.Set;
 /** The sections of INFO, in Redis' order, each made of what the families add to it. */
 public final class Info {
 
-  private static final List<String> BY_DEFAULT =
-      List.of(
-          "Server",
-          "Clients",
-          "Memory",
-          "Persistence",
-          "Stats",
-          "Replication",
-          "CPU",
-          "Modules",
-          "Errorstats",
-          "Cluster",
-          "Keyspace");
+  private static final Set<String> NOT_BY_DEFAULT = Set.of("Commandstats", "Latencystats");
 
   private static final List<String> ALL =
       List.of(
@@ -65,7 +53,8 @@ public final class Info {
     Set<String> wanted = new LinkedHashSet<>();
     for (String name : names.isEmpty() ? List.of("default") : names) {
       switch (name.toLowerCase(Locale.ROOT)) {
-        case "default" -> wanted.addAll(BY_DEFAULT);
+        case "default" ->
+            ALL.stream().filter(s -> !NOT_BY_DEFAULT.contains(s)).forEach(wanted::add);
         case "all" -> ALL.stream().filter(s -> !s.equals("Modules")).forEach(wanted::add);
         case "everything" -> wanted.addAll(ALL);
         default -> ALL.stream().filter(name::equalsIgnoreCase).forEach(wanted::add);

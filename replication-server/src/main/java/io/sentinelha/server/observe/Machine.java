@@ -4,41 +4,28 @@ package io.sentinelha.server.observe;
 public interface Machine {
 
   /** Knows nothing. */
-  Machine UNKNOWN =
-      new Machine() {
-        @Override
-        public long residentBytes() {
-          return 0;
-        }
-
-        @Override
-        public long totalBytes() {
-          return 0;
-        }
-
-        @Override
-        public CpuTime process() {
-          return new CpuTime(0, 0);
-        }
-
-        @Override
-        public CpuTime thread() {
-          return new CpuTime(0, 0);
-        }
-      };
+  Machine UNKNOWN = new Machine() {};
 
   /** Microseconds of processor time. */
   record CpuTime(long user, long system) {}
 
   /** Memory that the process has; 0 if not known. */
-  long residentBytes();
+  default long residentBytes() {
+    return 0;
+  }
 
   /** Memory of the machine; 0 if not known. */
-  long totalBytes();
+  default long totalBytes() {
+    return 0;
+  }
 
   /** What the process has used. */
-  CpuTime process();
+  default CpuTime process() {
+    return new CpuTime(0, 0);
+  }
 
   /** What the thread that asks has used. */
-  CpuTime thread();
+  default CpuTime thread() {
+    return new CpuTime(0, 0);
+  }
 }

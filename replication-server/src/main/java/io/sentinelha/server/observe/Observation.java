@@ -3,7 +3,6 @@ package io.sentinelha.server.observe;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Registry;
-import java.util.function.BooleanSupplier;
 
 /** What is noted about the server's work, and by whom: nothing here changes data. */
 public final class Observation {
@@ -17,8 +16,7 @@ public final class Observation {
   private final BoolSetting latencyTracking = new BoolSetting("latency-tracking", true);
   private Machine machine = Machine.UNKNOWN;
 
-  public Observation(
-      CommandServer server, DataStats stats, BooleanSupplier isInScript, Registry registry) {
+  public Observation(CommandServer server, DataStats stats, Registry registry) {
     this.server = server;
     this.stats = stats;
     registry

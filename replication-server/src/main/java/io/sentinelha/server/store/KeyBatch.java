@@ -10,7 +10,6 @@ import java.util.Arrays;
  * <p>A hint and nothing more: a key that is named in vain costs a little time.
  */
 public final class KeyBatch {
-
   /** More accesses than this are not under way at the same time. */
   public static final int MOST = 16;
 
@@ -25,8 +24,6 @@ public final class KeyBatch {
 
   /** Kept so that the accesses cannot be left out. */
   private long seen;
-
-  public KeyBatch() {}
 
   /** Whether it is of any use for a table. */
   public static boolean helps(Keyspace table) {

@@ -6,7 +6,6 @@ import io.sentinelha.server.store.collection.Forms;
 
 /** The directives about how collections are kept. */
 public final class CollectionSettings {
-
   private final LongSetting hashEntries = limit("hash-max-listpack-entries", 512);
   private final LongSetting hashValue =
       LongSetting.memory("hash-max-listpack-value", 64, 0, Long.MAX_VALUE);
@@ -16,8 +15,6 @@ public final class CollectionSettings {
       LongSetting.memory("zset-max-listpack-value", 64, 0, Long.MAX_VALUE);
   private final LongSetting listSize =
       LongSetting.of("list-max-listpack-size", -2, Integer.MIN_VALUE, Integer.MAX_VALUE);
-
-  public CollectionSettings() {}
 
   private static LongSetting limit(String name, long value) {
     return LongSetting.of(name, value, 0, Long.MAX_VALUE);

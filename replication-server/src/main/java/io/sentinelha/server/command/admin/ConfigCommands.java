@@ -26,13 +26,10 @@ import org.slf4j.LoggerFactory;
 
 /** CONFIG: settings while the server runs. */
 final class ConfigCommands {
-
   private static final Logger log = LoggerFactory.getLogger(ConfigCommands.class);
 
   private final TextSetting guardedToo =
       TextSetting.oneOf("enable-protected-configs", "no", "yes", "no", "local");
-
-  ConfigCommands() {}
 
   void register(Registry registry) {
     registry.setting(guardedToo.fixed());

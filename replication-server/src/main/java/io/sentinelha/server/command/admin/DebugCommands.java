@@ -3,6 +3,7 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.config.TextSetting;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Handler;
 import io.sentinelha.server.engine.Registry;
@@ -12,13 +13,10 @@ import org.slf4j.LoggerFactory;
 
 /** DEBUG: what only tests need. Other families add to it with {@link Registry#debug}. */
 final class DebugCommands {
-
   private static final Logger log = LoggerFactory.getLogger(DebugCommands.class);
 
   private final TextSetting enabled =
       TextSetting.oneOf("enable-debug-command", "no", "yes", "no", "local");
-
-  DebugCommands() {}
 
   void register(Registry registry) {
     registry.setting(enabled.fixed());
@@ -50,10 +48,7 @@ final class DebugCommands {
 
   private static void requireArgument(Call call) {
     if (call.args().count() != 3) {
-      throw CommandError.latin(
-          "ERR unknown subcommand or wrong number of arguments for '"
-              + call.args().printed(1)
-              + "'. Try DEBUG HELP.");
+      throw Arguments.badSubcommand(call.args(), "DEBUG");
     }
   }
 

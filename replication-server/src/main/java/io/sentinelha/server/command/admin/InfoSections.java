@@ -12,11 +12,8 @@ import java.util.function.BiConsumer;
 
 /** The sections of INFO about the server, its clients, the processor and the keys. */
 final class InfoSections {
-
   /** Items whose time to live is looked at for the average. */
   private static final int SAMPLES = 32;
-
-  InfoSections() {}
 
   void register(Registry registry) {
     Engine engine = registry.engine();

@@ -3,6 +3,8 @@ package io.sentinelha.server.command.admin;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.observe.DataStats;
 import io.sentinelha.server.observe.InfoLines;
+import io.sentinelha.server.observe.Rates;
+import io.sentinelha.server.observe.Rates.Counter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -39,23 +41,21 @@ final class InfoStats implements InfoLines {
   @Override
   public void write(BiConsumer<String, Object> line) {
     DataStats stats = engine.stats();
+    Rates rates = engine.observed().rates();
     line.accept("total_connections_received", stats.connections);
     line.accept("total_commands_processed", stats.commands);
-    line.accept("instantaneous_ops_per_sec", engine.observed().rates().commandsPerSecond());
+    line.accept("instantaneous_ops_per_sec", Math.round(rates.perSecond(Counter.COMMANDS)));
     line.accept("total_net_input_bytes", stats.bytesIn);
     line.accept("total_net_output_bytes", stats.bytesOut);
     line.accept("total_net_repl_input_bytes", stats.replicationBytesIn);
     line.accept("total_net_repl_output_bytes", stats.replicationBytesOut);
+    line.accept("instantaneous_input_kbps", kilobytes(rates.perSecond(Counter.BYTES_IN)));
+    line.accept("instantaneous_output_kbps", kilobytes(rates.perSecond(Counter.BYTES_OUT)));
     line.accept(
-        "instantaneous_input_kbps", kilobytes(engine.observed().rates().kilobytesInPerSecond()));
-    line.accept(
-        "instantaneous_output_kbps", kilobytes(engine.observed().rates().kilobytesOutPerSecond()));
-    line.accept(
-        "instantaneous_input_repl_kbps",
-        kilobytes(engine.observed().rates().replicationKilobytesInPerSecond()));
+        "instantaneous_input_repl_kbps", kilobytes(rates.perSecond(Counter.REPLICATION_BYTES_IN)));
     line.accept(
         "instantaneous_output_repl_kbps",
-        kilobytes(engine.observed().rates().replicationKilobytesOutPerSecond()));
+        kilobytes(rates.perSecond(Counter.REPLICATION_BYTES_OUT)));
     line.accept("rejected_connections", stats.rejectedConnections);
     line.accept("sync_full", stats.fullSyncs);
     line.accept("sync_partial_ok", stats.partialSyncs);
@@ -76,6 +76,6 @@ final class InfoStats implements InfoLines {
   }
 
   private static String kilobytes(double perSecond) {
-    return String.format(Locale.ROOT, "%.2f", perSecond);
+    return String.format(Locale.ROOT, "%.2f", perSecond / 1024);
   }
 }

@@ -20,11 +20,8 @@ import java.util.Set;
 
 /** LATENCY: what held everybody up, and how long commands took. */
 final class LatencyCommands {
-
   /** The first step of a histogram in nanoseconds; every next one is twice as large. */
   private static final long FIRST_STEP = 1024;
-
-  LatencyCommands() {}
 
   void register(Registry registry) {
     registry

@@ -17,14 +17,11 @@ import java.util.Locale;
 
 /** MEMORY: what takes how much. */
 final class MemoryCommands {
-
   /** Of the table, for a key. */
   private static final int SLOT = 8;
 
   /** Below this there is nothing to complain of. */
   private static final long LITTLE = 5 << 20;
-
-  MemoryCommands() {}
 
   void register(Registry registry) {
     registry

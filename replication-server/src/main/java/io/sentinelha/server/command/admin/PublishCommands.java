@@ -10,9 +10,6 @@ import io.sentinelha.server.engine.Registry;
 
 /** Messages on channels: what is published goes to replicas, too. */
 public final class PublishCommands implements CommandFamily {
-
-  public PublishCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry

@@ -10,9 +10,6 @@ import io.sentinelha.server.keyspace.DataSession;
 
 /** Commands about the connection, and those of them that know databases. */
 public final class SelectCommands implements CommandFamily {
-
-  public SelectCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry

@@ -12,14 +12,12 @@ import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Commands about the server as a whole. */
 public final class ServerCommands implements CommandFamily {
-
-  public ServerCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry
@@ -64,37 +62,28 @@ public final class ServerCommands implements CommandFamily {
 
   private static void shutdown(Call call) {
     Args args = call.args();
-    boolean abort = false;
-    boolean save = false;
-    boolean noSave = false;
-    boolean now = false;
-    boolean force = false;
+    List<String> options = new ArrayList<>();
     for (int i = 1; i < args.count(); i++) {
-      if (args.is(i, "NOSAVE")) {
-        noSave = true;
-      } else if (args.is(i, "SAVE")) {
-        save = true;
-      } else if (args.is(i, "ABORT")) {
-        abort = true;
-      } else if (args.is(i, "NOW")) {
-        now = true;
-      } else if (args.is(i, "FORCE")) {
-        force = true;
-      } else {
-        throw CommandError.SYNTAX;
-      }
+      options.add(args.slice(i).toString().toLowerCase(Locale.ROOT));
     }
-    if ((abort && args.count() > 2) || (save && noSave)) {
-      throw CommandError.SYNTAX;
-    }
-    if (abort) {
+    if (options.equals(List.of("abort"))) {
       if (!call.engine().ending().abort()) {
         throw CommandError.of("ERR No shutdown in progress.");
       }
       call.reply().ok();
       return;
     }
-    call.engine().ending().request(call, new EndStep.Wish(save, noSave, now, force));
+    EndStep.Wish wish =
+        new EndStep.Wish(
+            options.contains("save"),
+            options.contains("nosave"),
+            options.contains("now"),
+            options.contains("force"));
+    if (!List.of("save", "nosave", "now", "force").containsAll(options)
+        || (wish.save() && wish.noSave())) {
+      throw CommandError.SYNTAX;
+    }
+    call.engine().ending().request(call, wish);
   }
 
   private static void noCluster(Call call) {

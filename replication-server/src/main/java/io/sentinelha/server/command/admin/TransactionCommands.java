@@ -8,9 +8,6 @@ import io.sentinelha.server.engine.Registry;
 
 /** MULTI, EXEC, DISCARD, WATCH, UNWATCH. */
 public final class TransactionCommands implements CommandFamily {
-
-  public TransactionCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry

@@ -11,10 +11,7 @@ import java.util.List;
 
 /** Looking at the server while it works: MONITOR, SLOWLOG, LATENCY, MEMORY. */
 public final class WatchCommands implements CommandFamily {
-
   private static final int TOLD = 10;
-
-  public WatchCommands() {}
 
   @Override
   public void register(Registry registry) {

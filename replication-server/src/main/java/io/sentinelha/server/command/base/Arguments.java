@@ -55,6 +55,35 @@ public final class Arguments {
     return (int) between(Integer.MIN_VALUE, Integer.MAX_VALUE, args, index);
   }
 
+  /** Whether an argument is the first of two words; a syntax error if it is neither. */
+  public static boolean isFirstOf(Args args, int index, String first, String second) {
+    boolean isFirst = args.is(index, first);
+    if (!isFirst && !args.is(index, second)) {
+      throw CommandError.SYNTAX;
+    }
+    return isFirst;
+  }
+
+  /** The constant that an argument names, in any case. */
+  public static <E extends Enum<E>> E choice(Args args, int index, E[] all, CommandError refusal) {
+    for (E each : all) {
+      if (args.is(index, each.name())) {
+        return each;
+      }
+    }
+    throw refusal;
+  }
+
+  /** The error for a subcommand of a container such as XINFO whose arguments do not fit. */
+  public static CommandError badSubcommand(Args args, String container) {
+    return CommandError.latin(
+        "ERR unknown subcommand or wrong number of arguments for '"
+            + args.printed(1)
+            + "'. Try "
+            + container
+            + " HELP.");
+  }
+
   private static long between(long least, long most, Args args, int index) {
     long value = args.number(index);
     if (value < least || value > most) {

@@ -3,6 +3,7 @@ package io.sentinelha.server.command.base;
 import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.Text;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,35 +12,34 @@ import org.jspecify.annotations.Nullable;
 /** HSCAN, SSCAN and ZSCAN, but for what they go through. */
 public final class ElementScan {
 
-  private static final ScanOptions NONE = new ScanOptions(null, 10, null);
-
-  private final Call call;
-  private final long cursor;
   private final List<byte[]> told = new ArrayList<>();
   private final Growth growth;
-  private ScanOptions options = NONE;
+  private final ScanOptions options;
 
   /** Goes some steps on. */
   @FunctionalInterface
-  public interface Walk {
+  public interface Walk<V> {
     /** Returns where to go on. */
-    long walk(long from, long most);
+    long walk(ElementScan scan, V value, long from, long most);
   }
 
   private ElementScan(Call call) {
-    this.call = call;
     this.growth = new Growth(call);
-    this.cursor = ScanOptions.cursor(call.args(), 2);
+    this.options = ScanOptions.parse(call.args(), 3, false);
   }
 
-  /** Reads the cursor, as Redis does before it looks at the key. */
-  public static ElementScan of(Call call) {
-    return new ElementScan(call);
-  }
-
-  /** Reads the options. */
-  public void parse() {
-    options = ScanOptions.parse(call.args(), 3, false);
+  /** As Redis does, reads the cursor before the key, and the options only if the key exists. */
+  public static <V extends Value> void run(Call call, Class<V> type, Walk<V> walk) {
+    long cursor = ScanOptions.cursor(call.args(), 2);
+    V value = call.read(1, type);
+    if (value == null) {
+      call.reply().array(2).bulk(0).array(0);
+      return;
+    }
+    ElementScan scan = new ElementScan(call);
+    long next = walk.walk(scan, value, cursor & 0xffffffffL, scan.options.count());
+    call.reply().array(2).bulk(next).array(scan.told.size());
+    scan.told.forEach(element -> call.reply().bulk(element));
   }
 
   public boolean wants(Text element) {
@@ -54,15 +54,5 @@ public final class ElementScan {
   public void add(byte[] element) {
     growth.keeps(element.length);
     told.add(element);
-  }
-
-  public void tellNothing() {
-    call.reply().array(2).bulk(0).array(0);
-  }
-
-  public void run(Walk walk) {
-    long next = walk.walk(cursor & 0xffffffffL, options.count());
-    call.reply().array(2).bulk(next).array(told.size());
-    told.forEach(element -> call.reply().bulk(element));
   }
 }

@@ -4,6 +4,7 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.Text;
 
@@ -17,6 +18,25 @@ public final class Elements {
       call.remove(key);
       call.notify(key, GENERIC, "del");
     }
+  }
+
+  /** HLEN, LLEN and the like. */
+  public static void replySize(Call call, Class<? extends Value> type) {
+    Value value = call.read(1, type);
+    call.reply().integer(value == null ? 0 : value.size());
+  }
+
+  /** Stores a result and replies with its size; an empty result deletes the key instead. */
+  public static void store(
+      Call call, int key, Value result, NotificationClass kind, String event, long changes) {
+    if (result.size() > 0) {
+      call.store(key, result);
+      call.changed(key, kind, event, changes);
+    } else if (call.peek(key) != null) {
+      call.remove(key);
+      call.changed(key, GENERIC, "del");
+    }
+    call.reply().integer(result.size());
   }
 
   /** A text as a bulk string. */

@@ -116,39 +116,28 @@ public final class Floats {
       }
     }
     String text = new String(bytes, at, end - at, ISO_8859_1).toLowerCase(Locale.ROOT);
-    double value = text.startsWith("0x") ? hex(text) : decimal(text);
+    double value = unsigned(text);
     return negative ? -value : value;
   }
 
-  private static double decimal(String text) {
+  private static double unsigned(String text) {
     if (text.equals("inf") || text.equals("infinity")) {
       return Double.POSITIVE_INFINITY;
     }
-    int at = digits(text, 0, 10);
-    int count = at;
+    boolean isHex = text.startsWith("0x");
+    int base = isHex ? 16 : 10;
+    int first = isHex ? 2 : 0;
+    int at = digits(text, first, base);
+    int count = at - first;
     if (at < text.length() && text.charAt(at) == '.') {
-      int end = digits(text, at + 1, 10);
+      int end = digits(text, at + 1, base);
       count += end - at - 1;
       at = end;
     }
-    if (count == 0 || !isExponent(text, at, 'e')) {
+    if (count == 0 || !isExponent(text, at, isHex ? 'p' : 'e')) {
       return Double.NaN;
     }
-    return Double.parseDouble(text);
-  }
-
-  private static double hex(String text) {
-    int at = digits(text, 2, 16);
-    int count = at - 2;
-    if (at < text.length() && text.charAt(at) == '.') {
-      int end = digits(text, at + 1, 16);
-      count += end - at - 1;
-      at = end;
-    }
-    if (count == 0 || !isExponent(text, at, 'p')) {
-      return Double.NaN;
-    }
-    return Double.parseDouble(at == text.length() ? text + "p0" : text);
+    return Double.parseDouble(isHex && at == text.length() ? text + "p0" : text);
   }
 
   private static int digits(String text, int from, int base) {

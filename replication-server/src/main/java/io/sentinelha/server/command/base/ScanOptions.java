@@ -16,11 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record ScanOptions(@Nullable Glob glob, long count, @Nullable String type) {
   private static final CommandError INVALID_CURSOR = CommandError.of("ERR invalid cursor");
 
-  /** The largest number of 64 bits without its last digit, and that digit. */
-  private static final long MOST_BEFORE_DIGIT = Long.divideUnsigned(-1, 10);
-
-  private static final int LAST_DIGIT = 5;
-
   public static ScanOptions parse(Args args, int from, boolean withType) {
     Glob glob = null;
     long count = 10;
@@ -46,28 +41,14 @@ public record ScanOptions(@Nullable Glob glob, long count, @Nullable String type
 
   /** A cursor as it was told, read as C's strtoul reads it; refused if it is no number. */
   public static long cursor(Args args, int index) {
-    byte[] bytes = args.buffer();
-    int start = args.start(index);
-    int end = start + args.length(index);
-    if (start == end) {
-      return 0;
-    }
-    boolean negative = bytes[start] == '-';
-    int at = negative || bytes[start] == '+' ? start + 1 : start;
-    if (at == end) {
+    String text = args.slice(index).toString();
+    try {
+      if (text.startsWith("-") && !text.startsWith("-+")) {
+        return -Long.parseUnsignedLong(text.substring(1));
+      }
+      return text.isEmpty() ? 0 : Long.parseUnsignedLong(text);
+    } catch (NumberFormatException e) {
       throw INVALID_CURSOR;
     }
-    long value = 0;
-    for (; at < end; at++) {
-      int digit = bytes[at] - '0';
-      boolean overflows =
-          Long.compareUnsigned(value, MOST_BEFORE_DIGIT) > 0
-              || (value == MOST_BEFORE_DIGIT && digit > LAST_DIGIT);
-      if (digit < 0 || digit > 9 || overflows) {
-        throw INVALID_CURSOR;
-      }
-      value = 10 * value + digit;
-    }
-    return negative ? -value : value;
   }
 }

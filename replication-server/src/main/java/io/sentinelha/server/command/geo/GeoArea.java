@@ -20,10 +20,6 @@ record GeoArea(double longitude, double latitude, double width, double height) {
 
   private static final double FARTHEST = 80;
 
-  static GeoArea circle(double longitude, double latitude, double radius) {
-    return new GeoArea(longitude, latitude, radius, -1);
-  }
-
   private boolean isCircle() {
     return height < 0;
   }

@@ -22,10 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Places as members of sorted sets. Searching is in {@link GeoSearch}. */
 public final class GeoCommands implements CommandFamily {
-
   private static final byte[] ZADD = "zadd".getBytes(ISO_8859_1);
-
-  public GeoCommands() {}
 
   @Override
   public void register(Registry registry) {

@@ -1,12 +1,12 @@
 package io.sentinelha.server.command.geo;
 
-import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.command.base.Floats;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
@@ -168,18 +168,13 @@ final class GeoSearch {
   private void parse(int from) {
     int i = from;
     while (i < args.count()) {
-      i += isSearch() && isPlaceOption(i) ? placeOption(i) : option(i);
+      i += isSearch() ? placeOption(i) : option(i);
     }
   }
 
-  private boolean isPlaceOption(int at) {
-    return args.is(at, "FROMMEMBER")
-        || args.is(at, "FROMLONLAT")
-        || args.is(at, "BYRADIUS")
-        || args.is(at, "BYBOX");
-  }
-
-  /** Reads an option that says where to search; returns how many arguments it has. */
+  /**
+   * Reads an option of GEOSEARCH, which may say where to search; returns how many arguments it has.
+   */
   private int placeOption(int at) {
     int more = args.count() - at - 1;
     if (args.is(at, "FROMMEMBER") && more >= 1 && !fromPlace) {
@@ -201,7 +196,7 @@ final class GeoSearch {
       byBox = true;
       return 4;
     }
-    throw CommandError.SYNTAX;
+    return option(at);
   }
 
   private int option(int at) {
@@ -308,18 +303,11 @@ final class GeoSearch {
   }
 
   private void store(List<Found> told) {
-    if (!told.isEmpty()) {
-      ZsetValue result = new ZsetValue(call.engine().forms());
-      for (Found each : told) {
-        result.put(storeDistance ? each.distance() / unit : each.score(), each.member());
-      }
-      call.store(store, result);
-      String event = isSearch() ? "geosearchstore" : "georadiusstore";
-      call.changed(store, ZSET, event, told.size());
-    } else if (call.find(store) != null) {
-      call.remove(store);
-      call.changed(store, GENERIC, "del");
+    ZsetValue result = new ZsetValue(call.engine().forms());
+    for (Found each : told) {
+      result.put(storeDistance ? each.distance() / unit : each.score(), each.member());
     }
-    call.reply().integer(told.size());
+    String event = isSearch() ? "geosearchstore" : "georadiusstore";
+    Elements.store(call, store, result, ZSET, event, told.size());
   }
 }

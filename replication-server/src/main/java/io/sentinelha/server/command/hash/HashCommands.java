@@ -20,15 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Hashes. */
 public final class HashCommands implements CommandFamily {
-
   private static final byte[] HSET = "HSET".getBytes(ISO_8859_1);
   private static final CommandError NO_INTEGER =
       CommandError.of("ERR hash value is not an integer");
   private static final CommandError NO_FLOAT = CommandError.of("ERR hash value is not a float");
   private static final CommandError NAN_OR_INFINITY =
       CommandError.of("ERR value is NaN or Infinity");
-
-  public HashCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -40,7 +37,7 @@ public final class HashCommands implements CommandFamily {
         .on("hget", this::get)
         .on("hmget", this::getSeveral)
         .on("hdel", HashCommands::delete)
-        .on("hlen", HashCommands::length)
+        .on("hlen", call -> Elements.replySize(call, HashValue.class))
         .on("hstrlen", this::textLength)
         .on("hexists", HashCommands::exists)
         .on("hincrby", this::add)
@@ -146,11 +143,6 @@ public final class HashCommands implements CommandFamily {
     call.reply().integer(removed);
   }
 
-  private static void length(Call call) {
-    HashValue hash = call.read(1, HashValue.class);
-    call.reply().integer(hash == null ? 0 : hash.size());
-  }
-
   private void textLength(Call call) {
     HashValue hash = call.read(1, HashValue.class);
     Text found = find(hash, call.args(), 2);
@@ -235,15 +227,10 @@ public final class HashCommands implements CommandFamily {
   }
 
   private static void scan(Call call) {
-    ElementScan scan = ElementScan.of(call);
-    HashValue hash = call.read(1, HashValue.class);
-    if (hash == null) {
-      scan.tellNothing();
-      return;
-    }
-    scan.parse();
-    scan.run(
-        (cursor, most) ->
+    ElementScan.run(
+        call,
+        HashValue.class,
+        (scan, hash, cursor, most) ->
             hash.scan(
                 cursor,
                 most,

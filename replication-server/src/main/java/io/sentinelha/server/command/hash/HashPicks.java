@@ -15,9 +15,6 @@ import java.util.random.RandomGenerator;
 
 /** HRANDFIELD. */
 final class HashPicks {
-
-  HashPicks() {}
-
   void pick(Call call) {
     Args args = call.args();
     if (args.count() == 2) {
@@ -39,15 +36,29 @@ final class HashPicks {
       return;
     }
     Picks.requireFewEnough(count);
-    if (count < 0) {
-      repeated(call, hash, -count, withValues);
-    } else {
-      distinct(call, hash, count, withValues);
+    Reply reply = call.reply();
+    long size = count < 0 ? -count : Math.min(count, hash.size());
+    reply.array(withValues && !reply.isResp3() ? 2 * size : size);
+    RandomGenerator random = call.engine().random();
+    if (count > 0 && !Picks.isFew(hash.size(), count)) {
+      Picks picks = new Picks(random, hash.size(), count);
+      for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
+        if (picks.takesNext()) {
+          tell(reply, cursor.name(), cursor.value(), withValues);
+        }
+      }
+      return;
     }
-  }
-
-  private static void begin(Reply reply, long count, boolean withValues) {
-    reply.array(withValues && !reply.isResp3() ? 2 * count : count);
+    Text name = new Text();
+    Text value = new Text();
+    Set<Bytes> taken = new HashSet<>();
+    for (long left = size; left > 0 && (count > 0 || !call.client().isClosing()); ) {
+      hash.random(random, name, value);
+      if (count < 0 || taken.add(Bytes.of(name.toArray()))) {
+        tell(reply, name, value, withValues);
+        left--;
+      }
+    }
   }
 
   private static void tell(Reply reply, Text name, Text value, boolean withValues) {
@@ -57,44 +68,6 @@ final class HashPicks {
     Elements.tell(reply, name);
     if (withValues) {
       Elements.tell(reply, value);
-    }
-  }
-
-  private void repeated(Call call, HashValue hash, long count, boolean withValues) {
-    Text name = new Text();
-    Text value = new Text();
-    RandomGenerator random = call.engine().random();
-    begin(call.reply(), count, withValues);
-    for (long i = 0; i < count && !call.client().isClosing(); i++) {
-      hash.random(random, name, value);
-      tell(call.reply(), name, value, withValues);
-    }
-  }
-
-  private void distinct(Call call, HashValue hash, long count, boolean withValues) {
-    if (Picks.isFew(hash.size(), count)) {
-      few(call, hash, count, withValues);
-      return;
-    }
-    Picks picks = new Picks(call.engine().random(), hash.size(), count);
-    begin(call.reply(), picks.count(), withValues);
-    for (HashValue.Cursor cursor = hash.cursor(); cursor.next(); ) {
-      if (picks.takesNext()) {
-        tell(call.reply(), cursor.name(), cursor.value(), withValues);
-      }
-    }
-  }
-
-  private void few(Call call, HashValue hash, long count, boolean withValues) {
-    Text name = new Text();
-    Text value = new Text();
-    Set<Bytes> taken = new HashSet<>();
-    begin(call.reply(), count, withValues);
-    while (taken.size() < count) {
-      hash.random(call.engine().random(), name, value);
-      if (taken.add(Bytes.of(name.toArray()))) {
-        tell(call.reply(), name, value, withValues);
-      }
     }
   }
 }

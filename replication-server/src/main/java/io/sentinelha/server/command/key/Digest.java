@@ -17,6 +17,7 @@ import io.sentinelha.server.store.collection.ZsetValue;
 import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
+import java.nio.ByteBuffer;
 import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -125,9 +126,7 @@ final class Digest {
   }
 
   private static byte[] number(int value) {
-    return new byte[] {
-      (byte) (value >>> 24), (byte) (value >>> 16), (byte) (value >>> 8), (byte) value
-    };
+    return ByteBuffer.allocate(Integer.BYTES).putInt(value).array();
   }
 
   private void mix(byte[] digest, Text text) {

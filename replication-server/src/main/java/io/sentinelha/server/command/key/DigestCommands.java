@@ -6,9 +6,6 @@ import java.util.HexFormat;
 
 /** DEBUG DIGEST and DEBUG DIGEST-VALUE: whether two servers have the same data. */
 final class DigestCommands {
-
-  DigestCommands() {}
-
   void register(Registry registry) {
     registry
         .debug("digest", DigestCommands::digest)

@@ -22,13 +22,10 @@ import org.slf4j.LoggerFactory;
 
 /** DUMP and RESTORE: a value as bytes, between servers. */
 public final class DumpCommands implements CommandFamily {
-
   private static final Logger log = LoggerFactory.getLogger(DumpCommands.class);
   private static final CommandError NOT_INTACT =
       CommandError.of("ERR DUMP payload version or checksum are wrong");
   private static final CommandError BAD_FORMAT = CommandError.of("ERR Bad data format");
-
-  public DumpCommands() {}
 
   /**
    * The words behind the payload.

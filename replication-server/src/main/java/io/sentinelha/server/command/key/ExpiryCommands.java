@@ -4,6 +4,7 @@ import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.command.base.Expiry;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
@@ -13,7 +14,6 @@ import java.util.List;
 
 /** When keys expire. */
 final class ExpiryCommands {
-
   private static final byte[] DEL = KeyCommands.ascii("DEL");
   private static final byte[] PEXPIREAT = KeyCommands.ascii("PEXPIREAT");
 
@@ -31,8 +31,6 @@ final class ExpiryCommands {
           || (lt && !forever && at >= before);
     }
   }
-
-  ExpiryCommands() {}
 
   void register(Registry registry) {
     registry
@@ -70,7 +68,7 @@ final class ExpiryCommands {
   }
 
   private static void propagate(Call call, byte[] key, long at) {
-    List<byte[]> words = new ArrayList<>(List.of(PEXPIREAT, key, KeyCommands.number(at)));
+    List<byte[]> words = new ArrayList<>(List.of(PEXPIREAT, key, Numbers.text(at)));
     for (int i = 3; i < call.args().count(); i++) {
       words.add(call.args().bytes(i));
     }

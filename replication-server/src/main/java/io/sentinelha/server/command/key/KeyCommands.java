@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
@@ -20,11 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Deleting, renaming, copying and moving keys. */
 public final class KeyCommands implements CommandFamily {
-
   private static final CommandError SAME =
       CommandError.of("ERR source and destination objects are the same");
-
-  public KeyCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -32,8 +28,8 @@ public final class KeyCommands implements CommandFamily {
         .table(KeyCommands.class, "keys.txt")
         .on("del", KeyCommands::delete)
         .on("unlink", KeyCommands::delete)
-        .on("exists", KeyCommands::exists)
-        .on("touch", KeyCommands::touch)
+        .on("exists", call -> count(call, call::inspect))
+        .on("touch", call -> count(call, call::read))
         .on("type", KeyCommands::type)
         .on("rename", KeyCommands::rename)
         .on("renamenx", KeyCommands::rename)
@@ -61,10 +57,6 @@ public final class KeyCommands implements CommandFamily {
     call.reply().integer(count);
   }
 
-  private static void exists(Call call) {
-    count(call, call::inspect);
-  }
-
   private static void count(Call call, IntFunction<@Nullable Object> lookUp) {
     int count = 0;
     for (int i = 1; i < call.args().count(); i++) {
@@ -73,10 +65,6 @@ public final class KeyCommands implements CommandFamily {
       }
     }
     call.reply().integer(count);
-  }
-
-  private static void touch(Call call) {
-    count(call, call::read);
   }
 
   private static void type(Call call) {
@@ -229,9 +217,5 @@ public final class KeyCommands implements CommandFamily {
 
   static byte[] ascii(String text) {
     return text.getBytes(ISO_8859_1);
-  }
-
-  static byte[] number(long value) {
-    return Numbers.text(value);
   }
 }

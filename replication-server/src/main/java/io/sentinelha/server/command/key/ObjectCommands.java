@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** OBJECT: how values are kept. */
 final class ObjectCommands {
-
   /** A longer text is kept in Redis apart from its header. */
   private static final int EMBEDDED = 44;
 
@@ -23,8 +22,6 @@ final class ObjectCommands {
 
   /** Type, version and checksum around a dumped value. */
   private static final int DUMP_FRAME = 11;
-
-  ObjectCommands() {}
 
   void register(Registry registry) {
     registry

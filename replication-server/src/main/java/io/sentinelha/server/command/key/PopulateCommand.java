@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
@@ -12,11 +13,8 @@ import java.util.Arrays;
 
 /** DEBUG POPULATE count [prefix] [size]: many strings at once. Not passed on to any stream. */
 final class PopulateCommand {
-
   private static final CommandError NOT_POSITIVE =
       CommandError.of("ERR value is out of range, must be positive");
-
-  PopulateCommand() {}
 
   void register(Registry registry) {
     registry.debug("populate", PopulateCommand::populate);
@@ -25,10 +23,7 @@ final class PopulateCommand {
   private static void populate(Call call) {
     Args args = call.args();
     if (args.count() < 3 || args.count() > 5) {
-      throw CommandError.latin(
-          "ERR unknown subcommand or wrong number of arguments for '"
-              + args.printed(1)
-              + "'. Try DEBUG HELP.");
+      throw Arguments.badSubcommand(call.args(), "DEBUG");
     }
     long count = positive(args, 2);
     String prefix = args.count() > 3 ? args.text(3) : "key";

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** KEYS and SCAN. */
 final class ScanCommands {
-
-  ScanCommands() {}
-
   void register(Registry registry) {
     registry.on("keys", ScanCommands::keys).on("scan", ScanCommands::scan);
   }

@@ -1,11 +1,11 @@
 package io.sentinelha.server.command.key;
 
-import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.command.base.Floats;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** SORT and SORT_RO. */
 public final class SortCommands implements CommandFamily {
-
   private static final CommandError NOT_A_NUMBER =
       CommandError.of("ERR One or more scores can't be converted into double");
   private static final byte[] NOTHING = new byte[0];
@@ -33,8 +32,6 @@ public final class SortCommands implements CommandFamily {
   /** An element with what it is sorted by. */
   @SuppressWarnings("ArrayRecordComponent") // Compared by its order alone.
   private record Sorted(byte[] element, double weight, byte @Nullable [] text) {}
-
-  public SortCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -176,18 +173,10 @@ public final class SortCommands implements CommandFamily {
   }
 
   private static void store(Call call, int key, List<byte @Nullable []> result) {
-    if (!result.isEmpty()) {
-      ListValue list = new ListValue(call.engine().forms());
-      for (byte @Nullable [] each : result) {
-        byte[] element = each == null ? NOTHING : each;
-        list.push(true, element, 0, element.length);
-      }
-      call.store(key, list);
-      call.changed(key, LIST, "sortstore", result.size());
-    } else if (call.peek(key) != null) {
-      call.remove(key);
-      call.changed(key, GENERIC, "del");
+    ListValue list = new ListValue(call.engine().forms());
+    for (byte @Nullable [] each : result) {
+      list.push(true, Slice.of(each == null ? NOTHING : each));
     }
-    call.reply().integer(result.size());
+    Elements.store(call, key, list, LIST, "sortstore", result.size());
   }
 }

@@ -20,14 +20,12 @@ final class SortPattern {
     if (text.length > 0 && text[0] == '#' && (text.length == 1 || text[1] == 0)) {
       return element;
     }
-    int star = indexOf(text, '*', 0);
+    String characters = pattern.toString();
+    int star = characters.indexOf('*');
     if (star < 0) {
       return null;
     }
-    int arrow = indexOf(text, '-', star + 1);
-    while (arrow >= 0 && (arrow + 1 >= text.length || text[arrow + 1] != '>')) {
-      arrow = indexOf(text, '-', arrow + 1);
-    }
+    int arrow = characters.indexOf("->", star + 1);
     boolean field = arrow >= 0 && arrow + 2 < text.length;
     int end = field ? arrow : text.length;
     byte[] key = Arrays.copyOf(text, end - 1 + element.length);
@@ -48,14 +46,5 @@ final class SortPattern {
   private static byte @Nullable [] field(HashValue hash, byte[] text, int from) {
     Text found = new Text();
     return hash.get(text, from, text.length - from, found) ? found.toArray() : null;
-  }
-
-  private static int indexOf(byte[] text, char wanted, int from) {
-    for (int i = from; i < text.length; i++) {
-      if (text[i] == wanted) {
-        return i;
-      }
-    }
-    return -1;
   }
 }

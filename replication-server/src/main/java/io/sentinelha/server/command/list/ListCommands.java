@@ -7,17 +7,17 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Elements;
+import io.sentinelha.server.command.base.MultiKeyPops;
+import io.sentinelha.server.command.base.MultiKeyPops.End;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
+import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.Text;
 
 /** Lists. */
 public final class ListCommands implements CommandFamily {
-
-  public ListCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry
@@ -28,7 +28,7 @@ public final class ListCommands implements CommandFamily {
         .on("rpushx", call -> push(call, true, true))
         .on("lpop", call -> pop(call, false))
         .on("rpop", call -> pop(call, true))
-        .on("llen", ListCommands::length)
+        .on("llen", call -> Elements.replySize(call, ListValue.class))
         .on("lindex", this::index)
         .on("lset", ListCommands::set)
         .on("linsert", ListCommands::insert)
@@ -37,7 +37,19 @@ public final class ListCommands implements CommandFamily {
         .on("lrem", ListCommands::remove)
         .on("lpos", ListSearch::position);
     new ListMoves().register(registry);
-    new ListPops().register(registry);
+    MultiKeyPops<ListValue> pops =
+        new MultiKeyPops<>(
+            ListValue.class,
+            ValueType.LIST,
+            1,
+            new End("LEFT", "LPOP"),
+            new End("RIGHT", "RPOP"),
+            (call, key, list, tail, count, nested) -> take(call, key, list, tail, count));
+    registry
+        .on("blpop", call -> pops.popOneOrBlock(call, false))
+        .on("brpop", call -> pops.popOneOrBlock(call, true))
+        .on("lmpop", pops::popSeveral)
+        .on("blmpop", pops::popSeveralOrBlock);
   }
 
   private static void push(Call call, boolean tail, boolean onlyIfThere) {
@@ -88,7 +100,7 @@ public final class ListCommands implements CommandFamily {
   }
 
   /** Takes elements, tells each, and says what happened to the key. */
-  static void take(Call call, int key, ListValue list, boolean tail, long count) {
+  private static void take(Call call, int key, ListValue list, boolean tail, long count) {
     Text found = new Text();
     for (long i = 0; i < count; i++) {
       list.pop(tail, found);
@@ -96,11 +108,6 @@ public final class ListCommands implements CommandFamily {
     }
     call.changed(key, LIST, tail ? "rpop" : "lpop", count);
     Elements.removeIfEmpty(call, key, list);
-  }
-
-  private static void length(Call call) {
-    ListValue list = call.read(1, ListValue.class);
-    call.reply().integer(list == null ? 0 : list.size());
   }
 
   private void index(Call call) {
@@ -137,10 +144,7 @@ public final class ListCommands implements CommandFamily {
 
   private static void insert(Call call) {
     Args args = call.args();
-    boolean after = args.is(2, "AFTER");
-    if (!after && !args.is(2, "BEFORE")) {
-      throw CommandError.SYNTAX;
-    }
+    boolean after = Arguments.isFirstOf(args, 2, "AFTER", "BEFORE");
     ListValue list = call.write(1, ListValue.class);
     if (list == null) {
       call.reply().integer(0);

@@ -4,7 +4,6 @@ import static io.sentinelha.server.keyspace.NotificationClass.LIST;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Elements;
@@ -17,11 +16,8 @@ import java.util.List;
 
 /** RPOPLPUSH, LMOVE and their blocking forms. */
 final class ListMoves {
-
   private static final byte[] RPOPLPUSH = "RPOPLPUSH".getBytes(ISO_8859_1);
   private static final byte[] LMOVE = "LMOVE".getBytes(ISO_8859_1);
-
-  ListMoves() {}
 
   void register(Registry registry) {
     registry
@@ -32,14 +28,8 @@ final class ListMoves {
   }
 
   /** Whether the argument says RIGHT; refused if it says neither. */
-  static boolean isTail(Args args, int index) {
-    if (args.is(index, "RIGHT")) {
-      return true;
-    }
-    if (args.is(index, "LEFT")) {
-      return false;
-    }
-    throw CommandError.SYNTAX;
+  private static boolean isTail(Args args, int index) {
+    return Arguments.isFirstOf(args, index, "RIGHT", "LEFT");
   }
 
   private void moveOrNil(Call call, boolean fromTail, boolean toTail) {

@@ -1,6 +1,5 @@
 package io.sentinelha.server.command.set;
 
-import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.SET;
 
 import io.sentinelha.resp.Args;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Intersections, unions and differences of sets. */
 final class SetAlgebra {
-
   private static final CommandError NO_KEYS =
       CommandError.of("ERR numkeys should be greater than 0");
   private static final CommandError TOO_MANY_KEYS =
@@ -33,8 +31,6 @@ final class SetAlgebra {
     /** Hands over every member of the result once. */
     void run(List<@Nullable SetValue> sets, Consumer<Text> into);
   }
-
-  SetAlgebra() {}
 
   void register(Registry registry) {
     Operation intersection = (sets, into) -> intersect(sets, Long.MAX_VALUE, into);
@@ -78,14 +74,7 @@ final class SetAlgebra {
 
   private static void store(Call call, Operation operation, String event) {
     SetValue result = result(call, operation, 2);
-    if (result.size() > 0) {
-      call.store(1, result);
-      call.changed(1, SET, event, result.size());
-    } else if (call.peek(1) != null) {
-      call.remove(1);
-      call.changed(1, GENERIC, "del");
-    }
-    call.reply().integer(result.size());
+    Elements.store(call, 1, result, SET, event, result.size());
   }
 
   private static void countIntersection(Call call) {

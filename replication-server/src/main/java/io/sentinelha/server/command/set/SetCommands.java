@@ -25,11 +25,8 @@ import java.util.Set;
 
 /** Sets, but for what is done with several of them. */
 public final class SetCommands implements CommandFamily {
-
   private static final byte[] SREM = "SREM".getBytes(ISO_8859_1);
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
-
-  public SetCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -40,7 +37,7 @@ public final class SetCommands implements CommandFamily {
         .on("smove", SetCommands::move)
         .on("sismember", SetCommands::isMember)
         .on("smismember", SetCommands::areMembers)
-        .on("scard", SetCommands::count)
+        .on("scard", call -> Elements.replySize(call, SetValue.class))
         .on("smembers", SetCommands::members)
         .on("spop", this::pop)
         .on("srandmember", this::pick)
@@ -124,11 +121,6 @@ public final class SetCommands implements CommandFamily {
     for (int i = 2; i < args.count(); i++) {
       call.reply().integer(set != null && has(set, args, i) ? 1 : 0);
     }
-  }
-
-  private static void count(Call call) {
-    SetValue set = call.read(1, SetValue.class);
-    call.reply().integer(set == null ? 0 : set.size());
   }
 
   private static void members(Call call) {
@@ -253,15 +245,10 @@ public final class SetCommands implements CommandFamily {
   }
 
   private static void scan(Call call) {
-    ElementScan scan = ElementScan.of(call);
-    SetValue set = call.read(1, SetValue.class);
-    if (set == null) {
-      scan.tellNothing();
-      return;
-    }
-    scan.parse();
-    scan.run(
-        (cursor, most) ->
+    ElementScan.run(
+        call,
+        SetValue.class,
+        (scan, set, cursor, most) ->
             set.scan(
                 cursor,
                 most,

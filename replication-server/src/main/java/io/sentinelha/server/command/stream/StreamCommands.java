@@ -6,6 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
@@ -17,13 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Adding to streams, reading and shortening them. Groups are in other classes. */
 public final class StreamCommands implements CommandFamily {
-
   private final LongSetting nodeBytes =
       LongSetting.memory("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
   private final LongSetting nodeEntries =
       LongSetting.of("stream-node-max-entries", 100, 0, Long.MAX_VALUE);
-
-  public StreamCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -33,7 +31,7 @@ public final class StreamCommands implements CommandFamily {
         .table(StreamCommands.class, "streams.txt")
         .on("xadd", this::add)
         .on("xtrim", this::trim)
-        .on("xlen", StreamCommands::length)
+        .on("xlen", call -> Elements.replySize(call, StreamValue.class))
         .on("xrange", call -> range(call, false))
         .on("xrevrange", call -> range(call, true))
         .on("xdel", StreamCommands::delete)
@@ -147,11 +145,6 @@ public final class StreamCommands implements CommandFamily {
       propagate(call, trim, stream, null);
     }
     call.reply().integer(removed);
-  }
-
-  private static void length(Call call) {
-    StreamValue stream = call.read(1, StreamValue.class);
-    call.reply().integer(stream == null ? 0 : stream.size());
   }
 
   private static void range(Call call, boolean backwards) {

@@ -9,7 +9,6 @@ import io.sentinelha.server.store.stream.Pending;
 import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Hands entries to a member of a group, writes them into its reply, and tells the streams. */
@@ -67,17 +66,8 @@ final class StreamDelivery {
   /** Entries that this consumer got before and has not acknowledged, behind an id. */
   void history(StreamId after, long most) {
     Reply reply = call.reply();
-    List<Pending> mine = new ArrayList<>();
     Consumer member = group.consumer(consumer);
-    if (member != null) {
-      group.forEachPending(
-          member,
-          after.next(),
-          each -> {
-            mine.add(each);
-            return mine.size() < most;
-          });
-    }
+    List<Pending> mine = member == null ? List.of() : group.pendings(member, after.next(), most);
     reply.array(mine.size());
     for (Pending each : mine) {
       if (StreamReplies.entry(reply, stream, each.id())) {

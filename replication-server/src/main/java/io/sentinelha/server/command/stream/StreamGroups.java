@@ -9,6 +9,7 @@ import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.Help;
 import io.sentinelha.resp.server.loop.HeapRoom;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -137,13 +138,6 @@ final class StreamGroups {
 
   // --- XGROUP ---
 
-  private static CommandError badShape(Call call) {
-    return CommandError.latin(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + call.args().printed(1)
-            + "'. Try XGROUP HELP.");
-  }
-
   private static @Nullable StreamValue stream(Call call, boolean mayBeMissing) {
     StreamValue stream = call.write(2, StreamValue.class);
     if (stream == null && !mayBeMissing) {
@@ -182,12 +176,12 @@ final class StreamGroups {
       } else if (args.is(i, "ENTRIESREAD") && i + 1 < args.count()) {
         read = entriesRead(call, ++i);
       } else {
-        throw badShape(call);
+        throw Arguments.badSubcommand(args, "XGROUP");
       }
     }
     StreamValue stream = stream(call, make);
     if (args.count() > 8) {
-      throw badShape(call);
+      throw Arguments.badSubcommand(args, "XGROUP");
     }
     StreamId id = StreamId.MIN;
     if (!args.is(4, "$")) {
@@ -212,13 +206,13 @@ final class StreamGroups {
     long read = ConsumerGroup.UNKNOWN;
     for (int i = 5; i < args.count(); i += 2) {
       if (!args.is(i, "ENTRIESREAD") || i + 1 == args.count()) {
-        throw badShape(call);
+        throw Arguments.badSubcommand(args, "XGROUP");
       }
       read = entriesRead(call, i + 1);
     }
     ConsumerGroup group = group(call);
     if (args.count() > 7) {
-      throw badShape(call);
+      throw Arguments.badSubcommand(args, "XGROUP");
     }
     StreamValue stream = call.write(2, StreamValue.class);
     StreamId id = args.is(4, "$") && stream != null ? stream.lastId() : StreamIds.lenient(args, 4);

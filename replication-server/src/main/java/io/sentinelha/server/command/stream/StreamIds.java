@@ -7,7 +7,8 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.stream.StreamId;
-import java.math.BigInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Ids of entries as clients write them. */
 final class StreamIds {
@@ -16,7 +17,7 @@ final class StreamIds {
       CommandError.of("ERR Invalid stream ID specified as stream command argument");
 
   private static final int LONGEST = 127;
-  private static final BigInteger UNSIGNED = BigInteger.ONE.shiftLeft(64);
+  private static final Pattern STRTOULL = Pattern.compile("\\s*([+-]?)(\\d+)");
 
   private StreamIds() {}
 
@@ -120,26 +121,12 @@ final class StreamIds {
       }
       return value;
     }
-    int at = 0;
-    while (at < text.length() && (text.charAt(at) == ' ' || isControlBlank(text.charAt(at)))) {
-      at++;
-    }
-    boolean negative = at < text.length() && text.charAt(at) == '-';
-    if (at < text.length() && (negative || text.charAt(at) == '+')) {
-      at++;
-    }
-    String digits = text.substring(at);
-    if (digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+    Matcher parts = STRTOULL.matcher(text);
+    try {
+      long value = Long.parseUnsignedLong(parts.matches() ? parts.group(2) : "");
+      return parts.group(1).equals("-") ? -value : value;
+    } catch (NumberFormatException e) {
       throw INVALID;
     }
-    BigInteger value = new BigInteger(digits);
-    if (value.compareTo(UNSIGNED) >= 0) {
-      throw INVALID;
-    }
-    return negative ? -value.longValue() : value.longValue();
-  }
-
-  private static boolean isControlBlank(char c) {
-    return c >= '\t' && c <= '\r';
   }
 }

@@ -4,6 +4,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.command.Help;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.stream.Consumer;
@@ -11,7 +12,6 @@ import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.Pending;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
-import java.util.ArrayList;
 import java.util.List;
 
 /** XINFO. */
@@ -44,11 +44,11 @@ final class StreamInfo {
     long most = USUAL_COUNT;
     if (full) {
       if (!args.is(3, "FULL") || (args.count() != 4 && args.count() != 6)) {
-        throw badShape(call);
+        throw Arguments.badSubcommand(args, "XINFO");
       }
       if (args.count() == 6) {
         if (!args.is(4, "COUNT")) {
-          throw badShape(call);
+          throw Arguments.badSubcommand(args, "XINFO");
         }
         long given = args.number(5);
         most = given < 0 ? USUAL_COUNT : given == 0 ? Long.MAX_VALUE : given;
@@ -81,13 +81,6 @@ final class StreamInfo {
     }
   }
 
-  private static CommandError badShape(Call call) {
-    return CommandError.latin(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + call.args().printed(1)
-            + "'. Try XINFO HELP.");
-  }
-
   private static void fullGroups(Call call, StreamValue stream, long most) {
     Reply reply = call.reply();
     reply.bulk("groups").array(stream.groupCount());
@@ -97,8 +90,7 @@ final class StreamInfo {
           StreamReplies.id(reply.bulk("last-delivered-id"), group.lastId());
           position(reply, stream, group);
           reply.bulk("pel-count").integer(group.pendingCount());
-          List<Pending> pending =
-              group.pendings(StreamId.MIN, (int) Math.min(most, Integer.MAX_VALUE));
+          List<Pending> pending = group.pendings(StreamId.MIN, most);
           reply.bulk("pending").array(pending.size());
           for (Pending each : pending) {
             StreamReplies.id(reply.array(4), each.id());
@@ -113,14 +105,7 @@ final class StreamInfo {
     reply.map(4).bulk("name").bulk(consumer.name());
     reply.bulk("seen-time").integer(consumer.seenAt());
     reply.bulk("pel-count").integer(consumer.pendingCount());
-    List<Pending> pending = new ArrayList<>();
-    group.forEachPending(
-        consumer,
-        StreamId.MIN,
-        each -> {
-          pending.add(each);
-          return pending.size() < most;
-        });
+    List<Pending> pending = group.pendings(consumer, StreamId.MIN, most);
     reply.bulk("pending").array(pending.size());
     for (Pending each : pending) {
       StreamReplies.id(reply.array(3), each.id());

@@ -16,13 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Strings as arrays of bits; the first bit of a byte is its highest one. */
 public final class BitCommands implements CommandFamily {
-
   private static final CommandError BAD_OFFSET =
       CommandError.of("ERR bit offset is not an integer or out of range");
   private static final CommandError BAD_BIT =
       CommandError.of("ERR bit is not an integer or out of range");
-
-  public BitCommands() {}
 
   @Override
   public void register(Registry registry) {
@@ -95,16 +92,6 @@ public final class BitCommands implements CommandFamily {
 
   // --- Ranges ---
 
-  private static boolean inBits(Call call, int at) {
-    if (call.args().is(at, "BIT")) {
-      return true;
-    }
-    if (call.args().is(at, "BYTE")) {
-      return false;
-    }
-    throw CommandError.SYNTAX;
-  }
-
   private static long fromEnd(long index, long length) {
     return Math.max(0, index < 0 ? length + index : index);
   }
@@ -125,7 +112,7 @@ public final class BitCommands implements CommandFamily {
         call.reply().integer(0);
         return;
       }
-      boolean bits = args.count() == 5 && inBits(call, 4);
+      boolean bits = args.count() == 5 && Arguments.isFirstOf(args, 4, "BIT", "BYTE");
       long length = bits ? end + 1 : (end + 1) / 8;
       start = fromEnd(first, length);
       end = Math.min(length - 1, fromEnd(last, length));
@@ -164,7 +151,7 @@ public final class BitCommands implements CommandFamily {
     }
     if (args.count() > 3) {
       start = args.number(3);
-      bits = args.count() == 6 && inBits(call, 5);
+      bits = args.count() == 6 && Arguments.isFirstOf(args, 5, "BIT", "BYTE");
       if (endGiven) {
         end = args.number(4);
       }
@@ -187,7 +174,8 @@ public final class BitCommands implements CommandFamily {
 
   private static void operate(Call call) {
     Args args = call.args();
-    Bits.Operation operation = operation(args);
+    Bits.Operation operation =
+        Arguments.choice(args, 1, Bits.Operation.values(), CommandError.SYNTAX);
     if (operation == Bits.Operation.NOT && args.count() != 4) {
       throw CommandError.of("ERR BITOP NOT must be called with a single source key.");
     }
@@ -209,14 +197,5 @@ public final class BitCommands implements CommandFamily {
       call.changed(2, GENERIC, "del");
     }
     call.reply().integer(length);
-  }
-
-  private static Bits.Operation operation(Args args) {
-    for (Bits.Operation each : Bits.Operation.values()) {
-      if (args.is(1, each.name())) {
-        return each;
-      }
-    }
-    throw CommandError.SYNTAX;
   }
 }

@@ -6,6 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
@@ -20,6 +21,9 @@ final class BitFieldCommands {
       CommandError.of(
           "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not supported"
               + " but i64 is.");
+
+  private static final CommandError BAD_OVERFLOW =
+      CommandError.of("ERR Invalid OVERFLOW type specified");
 
   private enum Verb {
     GET,
@@ -117,7 +121,7 @@ final class BitFieldCommands {
     while (i < args.count()) {
       int more = args.count() - i - 1;
       if (args.is(i, "OVERFLOW") && more >= 1) {
-        overflow = overflow(args, i + 1);
+        overflow = Arguments.choice(args, i + 1, Overflow.values(), BAD_OVERFLOW);
         i += 2;
         continue;
       }
@@ -141,15 +145,6 @@ final class BitFieldCommands {
       return Verb.INCRBY;
     }
     throw CommandError.SYNTAX;
-  }
-
-  private static Overflow overflow(Args args, int at) {
-    for (Overflow each : Overflow.values()) {
-      if (args.is(at, each.name())) {
-        return each;
-      }
-    }
-    throw CommandError.of("ERR Invalid OVERFLOW type specified");
   }
 
   private static boolean isSigned(Args args, int at) {

@@ -14,11 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** PFADD, PFCOUNT, PFMERGE and what is for tests. */
 public final class HyperLogLogCommands implements CommandFamily {
-
   private final LongSetting sparseLimit =
       LongSetting.memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
-
-  public HyperLogLogCommands() {}
 
   @Override
   public void register(Registry registry) {

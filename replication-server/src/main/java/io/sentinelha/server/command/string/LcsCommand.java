@@ -15,7 +15,6 @@ import java.util.List;
 
 /** LCS: the longest common subsequence of two strings, by the usual table of lengths. */
 final class LcsCommand {
-
   /** Ranges in both strings that belong together; ends are included. */
   private record Match(int a0, int a1, int b0, int b1) {
     int length() {
@@ -29,8 +28,6 @@ final class LcsCommand {
     boolean matchLength;
     long least;
   }
-
-  LcsCommand() {}
 
   void register(Registry registry) {
     registry.on("lcs", LcsCommand::lcs);

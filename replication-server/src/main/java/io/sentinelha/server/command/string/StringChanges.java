@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Counting, appending, and reading and writing parts of strings. */
 final class StringChanges {
-
   private static final CommandError OVERFLOW =
       CommandError.of("ERR increment or decrement would overflow");
   private static final CommandError BAD_OFFSET = CommandError.of("ERR offset is out of range");
@@ -27,8 +26,6 @@ final class StringChanges {
   private static final byte[] KEEPTTL = "KEEPTTL".getBytes(ISO_8859_1);
 
   private final byte[] digits = new byte[Numbers.LONGEST];
-
-  StringChanges() {}
 
   void register(Registry registry) {
     registry

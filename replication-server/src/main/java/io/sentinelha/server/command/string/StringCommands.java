@@ -17,14 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reading and setting strings. Changing them in place is in {@link StringChanges}. */
 public final class StringCommands implements CommandFamily {
-
   private static final byte[] SET = ascii("SET");
   private static final byte[] DEL = ascii("DEL");
   private static final byte[] PXAT = ascii("PXAT");
   private static final byte[] PERSIST = ascii("PERSIST");
   private static final byte[] PEXPIREAT = ascii("PEXPIREAT");
-
-  public StringCommands() {}
 
   @Override
   public void register(Registry registry) {

@@ -11,7 +11,6 @@ import io.sentinelha.server.store.collection.ZsetValue;
 
 /** ZADD and ZINCRBY. */
 final class ZsetAdd {
-
   private static final CommandError XX_AND_NX =
       CommandError.of("ERR XX and NX options at the same time are not compatible");
   private static final CommandError GT_LT_NX =
@@ -102,8 +101,6 @@ final class ZsetAdd {
       }
     }
   }
-
-  ZsetAdd() {}
 
   void register(Registry registry) {
     registry.on("zadd", ZsetAdd::add).on("zincrby", ZsetAdd::increment);

@@ -1,5 +1,7 @@
 package io.sentinelha.server.command.zset;
 
+import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
+
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
@@ -18,7 +20,6 @@ import java.util.Locale;
 
 /** Intersections, unions and differences of sorted sets and sets. */
 final class ZsetAlgebra {
-
   private static final CommandError BAD_WEIGHT = CommandError.of("ERR weight value is not a float");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
 
@@ -90,7 +91,7 @@ final class ZsetAlgebra {
             source.weight(Floats.strict(args.slice(at++), BAD_WEIGHT));
           }
         } else if (weighs && left >= 2 && args.is(at, "AGGREGATE")) {
-          aggregate = aggregate(at + 1);
+          aggregate = Arguments.choice(args, at + 1, Aggregate.values(), CommandError.SYNTAX);
           at += 2;
         } else if (!storing && kind != Kind.INTER_COUNT && args.is(at, "WITHSCORES")) {
           withScores = true;
@@ -103,30 +104,19 @@ final class ZsetAlgebra {
         }
       }
     }
-
-    private Aggregate aggregate(int index) {
-      for (Aggregate each : Aggregate.values()) {
-        if (args.is(index, each.name())) {
-          return each;
-        }
-      }
-      throw CommandError.SYNTAX;
-    }
   }
-
-  ZsetAlgebra() {}
 
   void register(Registry registry) {
     for (Kind kind : new Kind[] {Kind.UNION, Kind.INTER, Kind.DIFF}) {
       String name = "z" + kind.name().toLowerCase(Locale.ROOT);
       registry.on(name, call -> tell(call, kind));
-      registry.on(
-          name + "store",
-          call ->
-              ZsetRanges.store(
-                  call, result(call, new Request(call, kind, true)).settled(), name + "store"));
+      registry.on(name + "store", call -> store(call, kind, name + "store"));
     }
     registry.on("zintercard", ZsetAlgebra::countIntersection);
+  }
+
+  private static void store(Call call, Kind kind, String event) {
+    Elements.store(call, 1, result(call, new Request(call, kind, true)).settled(), ZSET, event, 1);
   }
 
   private static void tell(Call call, Kind kind) {

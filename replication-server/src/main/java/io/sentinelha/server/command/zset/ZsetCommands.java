@@ -15,15 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Sorted sets: single members. */
 public final class ZsetCommands implements CommandFamily {
-
-  public ZsetCommands() {}
-
   @Override
   public void register(Registry registry) {
     registry
         .table(ZsetCommands.class, "zsets.txt")
         .on("zrem", ZsetCommands::remove)
-        .on("zcard", ZsetCommands::count)
+        .on("zcard", call -> Elements.replySize(call, ZsetValue.class))
         .on("zscore", ZsetCommands::score)
         .on("zmscore", ZsetCommands::scores)
         .on("zrank", call -> rank(call, false))
@@ -49,11 +46,6 @@ public final class ZsetCommands implements CommandFamily {
       Elements.removeIfEmpty(call, 1, zset);
     }
     call.reply().integer(removed);
-  }
-
-  private static void count(Call call) {
-    ZsetValue zset = call.read(1, ZsetValue.class);
-    call.reply().integer(zset == null ? 0 : zset.size());
   }
 
   private static void score(Call call) {
@@ -94,15 +86,10 @@ public final class ZsetCommands implements CommandFamily {
   }
 
   private static void scan(Call call) {
-    ElementScan scan = ElementScan.of(call);
-    ZsetValue zset = call.read(1, ZsetValue.class);
-    if (zset == null) {
-      scan.tellNothing();
-      return;
-    }
-    scan.parse();
-    scan.run(
-        (cursor, most) ->
+    ElementScan.run(
+        call,
+        ZsetValue.class,
+        (scan, zset, cursor, most) ->
             zset.scan(
                 cursor,
                 most,

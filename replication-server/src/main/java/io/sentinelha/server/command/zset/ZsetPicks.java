@@ -11,9 +11,6 @@ import java.util.Set;
 
 /** ZRANDMEMBER. */
 final class ZsetPicks {
-
-  ZsetPicks() {}
-
   void pick(Call call) {
     Args args = call.args();
     Reply reply = call.reply();

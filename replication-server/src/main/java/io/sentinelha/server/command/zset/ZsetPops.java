@@ -1,15 +1,14 @@
 package io.sentinelha.server.command.zset;
 
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Elements;
-import io.sentinelha.server.command.base.KeyList;
+import io.sentinelha.server.command.base.MultiKeyPops;
+import io.sentinelha.server.command.base.MultiKeyPops.End;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.ValueType;
@@ -18,19 +17,22 @@ import io.sentinelha.server.store.collection.ZsetValue;
 /** Taking the members with the lowest or highest scores away. */
 final class ZsetPops {
 
-  private static final byte[] ZPOPMIN = "ZPOPMIN".getBytes(ISO_8859_1);
-  private static final byte[] ZPOPMAX = "ZPOPMAX".getBytes(ISO_8859_1);
-
-  ZsetPops() {}
-
   void register(Registry registry) {
+    MultiKeyPops<ZsetValue> pops =
+        new MultiKeyPops<>(
+            ZsetValue.class,
+            ValueType.ZSET,
+            2,
+            new End("MIN", "ZPOPMIN"),
+            new End("MAX", "ZPOPMAX"),
+            ZsetPops::take);
     registry
         .on("zpopmin", call -> pop(call, false))
         .on("zpopmax", call -> pop(call, true))
-        .on("bzpopmin", call -> popOrWait(call, false))
-        .on("bzpopmax", call -> popOrWait(call, true))
-        .on("zmpop", ZsetPops::zmpop)
-        .on("bzmpop", ZsetPops::bzmpop);
+        .on("bzpopmin", call -> pops.popOneOrBlock(call, false))
+        .on("bzpopmax", call -> pops.popOneOrBlock(call, true))
+        .on("zmpop", pops::popSeveral)
+        .on("bzmpop", pops::popSeveralOrBlock);
   }
 
   private static void pop(Call call, boolean max) {
@@ -68,67 +70,5 @@ final class ZsetPops {
     }
     call.changed(key, ZSET, max ? "zpopmax" : "zpopmin", count);
     Elements.removeIfEmpty(call, key, zset);
-  }
-
-  private static void popOrWait(Call call, boolean max) {
-    Args args = call.args();
-    int last = args.count() - 1;
-    long millis = Arguments.timeout(args, last, call.now());
-    for (int key = 1; key < last; key++) {
-      ZsetValue zset = call.serves(key) ? call.write(key, ZsetValue.class) : null;
-      if (zset != null) {
-        byte[] name = args.bytes(key);
-        call.reply().array(3).bulk(name);
-        take(call, key, zset, max, 1, false);
-        call.propagate(max ? ZPOPMAX : ZPOPMIN, name);
-        return;
-      }
-    }
-    KeyList.block(call, KeyList.between(args, 1, last), ValueType.ZSET, millis);
-  }
-
-  private static void zmpop(Call call) {
-    if (!tryPop(call, KeyList.counted(call.args(), 1))) {
-      call.reply().nilArray();
-    }
-  }
-
-  private static void bzmpop(Call call) {
-    Args args = call.args();
-    KeyList keys = KeyList.counted(args, 2);
-    isMax(args, keys.requireBehind(args)); // Of several mistakes Redis names the timeout last.
-    keys.count(args);
-    long millis = Arguments.timeout(args, 1, call.now());
-    if (!tryPop(call, keys)) {
-      KeyList.block(call, keys.names(call.args()), ValueType.ZSET, millis);
-    }
-  }
-
-  private static boolean isMax(Args args, int index) {
-    if (args.is(index, "MAX")) {
-      return true;
-    }
-    if (args.is(index, "MIN")) {
-      return false;
-    }
-    throw CommandError.SYNTAX;
-  }
-
-  private static boolean tryPop(Call call, KeyList keys) {
-    Args args = call.args();
-    boolean max = isMax(args, keys.requireBehind(args));
-    long most = keys.count(args);
-    for (int key = keys.first(); key < keys.behind(); key++) {
-      ZsetValue zset = call.serves(key) ? call.write(key, ZsetValue.class) : null;
-      if (zset != null) {
-        byte[] name = args.bytes(key);
-        long count = Math.min(most, zset.size());
-        call.reply().array(2).bulk(name).array(count);
-        take(call, key, zset, max, count, true);
-        call.propagate(max ? ZPOPMAX : ZPOPMIN, name, Numbers.text(count));
-        return true;
-      }
-    }
-    return false;
   }
 }

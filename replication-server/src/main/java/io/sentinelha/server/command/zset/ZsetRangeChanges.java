@@ -12,10 +12,7 @@ import java.util.List;
 
 /** ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
 final class ZsetRangeChanges {
-
   private static final int BATCH_BYTES = 16 << 10;
-
-  ZsetRangeChanges() {}
 
   void register(Registry registry) {
     registry

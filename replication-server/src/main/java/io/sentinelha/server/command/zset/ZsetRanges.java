@@ -1,6 +1,5 @@
 package io.sentinelha.server.command.zset;
 
-import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.ZSET;
 
 import io.sentinelha.resp.Args;
@@ -15,7 +14,6 @@ import io.sentinelha.server.store.collection.ZsetValue;
 
 /** ZRANGE and its relatives, ZRANGESTORE, ZCOUNT and ZLEXCOUNT. */
 final class ZsetRanges {
-
   private static final CommandError NO_LIMIT =
       CommandError.of(
           "ERR syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX");
@@ -104,8 +102,6 @@ final class ZsetRanges {
     }
   }
 
-  ZsetRanges() {}
-
   void register(Registry registry) {
     registry
         .on("zrange", call -> tell(call, By.OPEN, Direction.OPEN))
@@ -170,19 +166,7 @@ final class ZsetRanges {
         growth.reached(result.memory());
       }
     }
-    store(call, result, "zrangestore");
-  }
-
-  /** Puts a result under the first key, or removes what is there if it is empty. */
-  static void store(Call call, ZsetValue result, String event) {
-    if (result.size() > 0) {
-      call.store(1, result);
-      call.changed(1, ZSET, event);
-    } else if (call.peek(1) != null) {
-      call.remove(1);
-      call.changed(1, GENERIC, "del");
-    }
-    call.reply().integer(result.size());
+    Elements.store(call, 1, result, ZSET, "zrangestore", 1);
   }
 
   private static void count(Call call, RankBounds bounds) {

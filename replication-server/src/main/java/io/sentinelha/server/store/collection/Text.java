@@ -10,7 +10,6 @@ import java.util.Arrays;
  * changes.
  */
 public final class Text {
-
   private static final byte[] EMPTY = new byte[0];
 
   private byte[] array = EMPTY;
@@ -19,8 +18,6 @@ public final class Text {
 
   /** Room for a number; made when the first is met. */
   private byte[] digits = EMPTY;
-
-  public Text() {}
 
   void set(byte[] inArray, int from, int size) {
     array = inArray;

@@ -209,15 +209,19 @@ public final class ConsumerGroup {
   }
 
   /** The first so many that are pending from an id on. */
-  public List<Pending> pendings(StreamId from, int most) {
+  public List<Pending> pendings(StreamId from, long most) {
+    return first(pending, from, most);
+  }
+
+  /** As {@link #pendings(StreamId, long)}, of one consumer. */
+  public List<Pending> pendings(Consumer of, StreamId from, long most) {
+    return first(of.pending, from, most);
+  }
+
+  private static List<Pending> first(Sorted<StreamId, Pending> table, StreamId from, long most) {
     List<Pending> found = new ArrayList<>();
-    if (most > 0) {
-      forEachPending(
-          from,
-          each -> {
-            found.add(each);
-            return found.size() < most;
-          });
+    for (var at = table.ceiling(from); !at.isEnd() && found.size() < most; at.next()) {
+      found.add(at.value());
     }
     return found;
   }

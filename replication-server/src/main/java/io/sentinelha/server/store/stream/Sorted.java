@@ -250,21 +250,9 @@ final class Sorted<K, V> {
     return high;
   }
 
+  @SuppressWarnings("unchecked") // Only keys of type K are put in.
   private int search(Chunk chunk, K key) {
-    int low = 0;
-    int high = chunk.size - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      int compared = order.compare(keyAt(chunk, middle), key);
-      if (compared == 0) {
-        return middle;
-      } else if (compared < 0) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return -low - 1;
+    return Arrays.binarySearch(chunk.keys, 0, chunk.size, key, (Comparator<Object>) order);
   }
 
   private void ownChunks() {

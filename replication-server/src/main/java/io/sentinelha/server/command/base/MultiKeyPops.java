@@ -1,0 +1,98 @@
+package io.sentinelha.server.command.base;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.sentinelha.resp.Args;
+import io.sentinelha.resp.Numbers;
+import io.sentinelha.server.engine.Call;
+import io.sentinelha.server.store.Value;
+import io.sentinelha.server.store.ValueType;
+
+/**
+ * Pops from the first of several keys that has elements: BLPOP, LMPOP and BLMPOP for lists, and
+ * their counterparts for sorted sets.
+ *
+ * @param width values in the reply for one element
+ * @param low the head of a list, or the lowest score
+ * @param high the other end
+ */
+public record MultiKeyPops<V extends Value>(
+    Class<V> kind, ValueType type, int width, End low, End high, Taker<V> taker) {
+  /**
+   * One end of a value.
+   *
+   * @param word names it in a request
+   * @param command pops from it on replicas and in the AOF
+   */
+  public record End(String word, String command) {}
+
+  /** Removes elements, writes them to the reply, and signals the change of the key. */
+  @FunctionalInterface
+  public interface Taker<V> {
+    /** With {@code nested}, an element of several values is an array of its own. */
+    void take(Call call, int key, V value, boolean fromHigh, long count, boolean nested);
+  }
+
+  /** BLPOP key ... timeout. */
+  public void popOneOrBlock(Call call, boolean fromHigh) {
+    Args args = call.args();
+    int last = args.count() - 1;
+    long millis = Arguments.timeout(args, last, call.now());
+    for (int key = 1; key < last; key++) {
+      V value = call.serves(key) ? call.write(key, kind) : null;
+      if (value != null) {
+        byte[] name = args.bytes(key);
+        call.reply().array(1 + width).bulk(name);
+        taker.take(call, key, value, fromHigh, 1, false);
+        call.propagate(command(fromHigh), name);
+        return;
+      }
+    }
+    KeyList.block(call, KeyList.between(args, 1, last), type, millis);
+  }
+
+  /** LMPOP numkeys key ... end [COUNT count]. */
+  public void popSeveral(Call call) {
+    if (!tryPop(call, KeyList.counted(call.args(), 1))) {
+      call.reply().nilArray();
+    }
+  }
+
+  /** BLMPOP timeout numkeys key ... end [COUNT count]. */
+  public void popSeveralOrBlock(Call call) {
+    Args args = call.args();
+    KeyList keys = KeyList.counted(args, 2);
+    isHigh(args, keys); // Of several mistakes Redis names the timeout last.
+    keys.count(args);
+    long millis = Arguments.timeout(args, 1, call.now());
+    if (!tryPop(call, keys)) {
+      KeyList.block(call, keys.names(args), type, millis);
+    }
+  }
+
+  private boolean tryPop(Call call, KeyList keys) {
+    Args args = call.args();
+    boolean fromHigh = isHigh(args, keys);
+    long most = keys.count(args);
+    for (int key = keys.first(); key < keys.behind(); key++) {
+      V value = call.serves(key) ? call.write(key, kind) : null;
+      if (value != null) {
+        byte[] name = args.bytes(key);
+        long count = Math.min(most, value.size());
+        call.reply().array(2).bulk(name).array(count);
+        taker.take(call, key, value, fromHigh, count, true);
+        call.propagate(command(fromHigh), name, Numbers.text(count));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isHigh(Args args, KeyList keys) {
+    return Arguments.isFirstOf(args, keys.requireBehind(args), high.word(), low.word());
+  }
+
+  private byte[] command(boolean fromHigh) {
+    return (fromHigh ? high : low).command().getBytes(ISO_8859_1);
+  }
+}
