@@ -108,12 +108,7 @@ final class AofRewrites {
   /** CONFIG SET appendonly yes. */
   void turnOn() throws IOException {
     cancel(); // Its cut is in the past, and what came since is in no file.
-    files.read();
-    files.makeFolder();
-    AppendFile file = AppendFile.open(files.temporaryIncrement());
-    file.truncate();
-    aof.use(file);
-    isFirst = true;
+    openFirstIncrement();
     if (snapshots.isActive() || engine.isInTransaction()) {
       scheduled = true;
     } else if (!begin()) {
@@ -121,6 +116,15 @@ final class AofRewrites {
       isFirst = false;
       throw new IOException("the append-only file cannot be begun");
     }
+  }
+
+  private void openFirstIncrement() throws IOException {
+    files.read();
+    files.makeFolder();
+    AppendFile file = AppendFile.open(files.temporaryIncrement());
+    file.truncate();
+    aof.use(file);
+    isFirst = true;
   }
 
   private void cancel() {
@@ -149,12 +153,7 @@ final class AofRewrites {
   void restart() {
     turnOff();
     try {
-      files.read();
-      files.makeFolder();
-      AppendFile file = AppendFile.open(files.temporaryIncrement());
-      file.truncate();
-      aof.use(file);
-      isFirst = true;
+      openFirstIncrement();
       if (snapshots.isActive() || engine.isInTransaction() || !begin()) {
         scheduled = true;
       }

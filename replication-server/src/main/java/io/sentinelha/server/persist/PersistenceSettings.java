@@ -10,7 +10,6 @@ import java.nio.file.Path;
 
 /** The directives about files of data. */
 final class PersistenceSettings {
-
   final SavePoints save = new SavePoints();
   final TextSetting dir = TextSetting.phrase("dir", folder(""), PersistenceSettings::folder);
   final TextSetting dumpName = fileName("dbfilename", "dump.rdb");
@@ -33,8 +32,6 @@ final class PersistenceSettings {
   final BoolSetting loadTruncated = new BoolSetting("aof-load-truncated", true);
   final BoolSetting noSyncOnRewrite = new BoolSetting("no-appendfsync-on-rewrite", false);
   final BoolSetting syncRewrite = new BoolSetting("aof-rewrite-incremental-fsync", true);
-
-  PersistenceSettings() {}
 
   void register(Registry registry) {
     KeyDelay.register(registry);

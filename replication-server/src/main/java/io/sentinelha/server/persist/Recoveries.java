@@ -116,13 +116,11 @@ final class Recoveries {
       files.read();
       something = !files.manifest().isEmpty();
       bytes = files.size();
-      if (!something) {
-        if (Files.exists(settings.dump())) {
-          log.warn(
-              "appendonly is on and there is no append-only file: {} is not loaded, as in Redis."
-                  + " To keep its data, start with appendonly no, then CONFIG SET appendonly yes",
-              settings.dump());
-        }
+      if (!something && Files.exists(settings.dump())) {
+        log.warn(
+            "appendonly is on and there is no append-only file: {} is not loaded, as in Redis."
+                + " To keep its data, start with appendonly no, then CONFIG SET appendonly yes",
+            settings.dump());
       }
     } else {
       something = Files.isRegularFile(settings.dump());
@@ -205,37 +203,18 @@ final class Recoveries {
   // --- Stages ---
 
   private LoadStage startingDump() throws IOException {
-    InputStream in = Files.newInputStream(settings.dump());
-    RdbInput input = RdbInput.of(in, Files.size(settings.dump()), Limits.SAVED);
-    Loader loader =
-        new Loader(
-            engine,
-            engine.databases().all(),
-            progress,
-            Loader.Mode.START,
-            engine::now,
-            dumps.functions,
-            listener);
-    starting = loader;
-    return new DumpStage(
-        engine, helper, in, input, new ValueReader(engine.forms()), loader, progress);
+    starting = loader(Loader.Mode.START, listener);
+    return dump(settings.dump(), starting);
   }
 
-  private LoadStage dump(Path path, Loader.Mode mode) throws IOException {
+  private LoadStage dump(Path path, Loader loader) throws IOException {
     InputStream in = Files.newInputStream(path);
-    RdbInput input = RdbInput.of(in, Files.size(path), Limits.SAVED);
-    return stage(in, input, loader(mode));
+    return stage(in, RdbInput.of(in, Files.size(path), Limits.SAVED), loader);
   }
 
-  private Loader loader(Loader.Mode mode) {
+  private Loader loader(Loader.Mode mode, LoadListener told) {
     return new Loader(
-        engine,
-        engine.databases().all(),
-        progress,
-        mode,
-        engine::now,
-        dumps.functions,
-        LoadListener.NONE);
+        engine, engine.databases().all(), progress, mode, engine::now, dumps.functions, told);
   }
 
   private DumpStage stage(InputStream in, RdbInput input, Loader loader) {
@@ -279,7 +258,7 @@ final class Recoveries {
     }
     InputStream in = Files.newInputStream(path);
     RdbInput input = RdbInput.of(in, Files.size(path), Limits.SAVED);
-    Loader loader = loader(Loader.Mode.WITH_COMMANDS);
+    Loader loader = loader(Loader.Mode.WITH_COMMANDS, LoadListener.NONE);
     return new DumpThenCommands(
         stage(in, input, loader),
         () -> {
@@ -323,7 +302,7 @@ final class Recoveries {
     }
     Loader.Mode mode = merge ? Loader.Mode.MERGE : Loader.Mode.START;
     loadNow(
-        List.of(() -> dump(settings.dump(), mode)),
+        List.of(() -> dump(settings.dump(), loader(mode, LoadListener.NONE))),
         "ERR Error trying to load the RDB dump, check server logs.");
     call.reply().ok();
   }

@@ -42,12 +42,7 @@ final class SavePoints extends Setting {
 
   @Override
   public String get() {
-    StringBuilder text = new StringBuilder();
-    for (Point point : points) {
-      text.append(text.length() == 0 ? "" : " ");
-      text.append(point.seconds()).append(' ').append(point.changes());
-    }
-    return text.toString();
+    return String.join(" ", points.stream().map(p -> p.seconds() + " " + p.changes()).toList());
   }
 
   /** One for each point: Redis 6 reads several in one pair of quotes as none. */

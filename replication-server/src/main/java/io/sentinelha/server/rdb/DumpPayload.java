@@ -44,7 +44,7 @@ public final class DumpPayload {
       } else {
         ValueWriter.Form form = new ValueWriter(out).form(((Entry) item).value());
         out.u8(form.type());
-        form.write();
+        form.body().write();
       }
       finish(out);
     } catch (IOException e) {

@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import java.io.IOException;
+
 /** A set of whole numbers: width of one (4 bytes), count (4), the numbers in ascending order. */
 final class Intset extends Packed {
 
@@ -8,8 +10,8 @@ final class Intset extends Packed {
   private final int width;
   private long before;
 
-  Intset(byte[] bytes, long offset) throws RdbException {
-    super("intset", bytes, offset);
+  Intset(RdbInput in) throws IOException {
+    super("intset", in.offset(), in.string());
     width = bytes.length < HEADER ? 0 : i32(0);
     if ((width != 2 && width != 4 && width != 8) || u32(4) * width != bytes.length - HEADER) {
       throw corrupt("its width or its length is wrong");

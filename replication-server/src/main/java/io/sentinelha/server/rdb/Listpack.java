@@ -1,12 +1,17 @@
 package io.sentinelha.server.rdb;
 
 import io.sentinelha.server.store.packed.PackedEntry;
+import java.io.IOException;
 
 /** A listpack: length (4 bytes), count (2), elements, 0xFF. */
 final class Listpack extends Packed {
 
-  Listpack(byte[] bytes, long offset) throws RdbException {
-    super("listpack", bytes, offset);
+  Listpack(RdbInput in) throws IOException {
+    this(in.offset(), in.string());
+  }
+
+  Listpack(long offset, byte[] bytes) throws RdbException {
+    super("listpack", offset, bytes);
     try {
       PackedEntry.check(bytes);
     } catch (IllegalArgumentException e) {

@@ -36,7 +36,7 @@ abstract class Packed {
    *
    * @param offset where in the input the value stands, for error messages
    */
-  Packed(String kind, byte[] bytes, long offset) {
+  Packed(String kind, long offset, byte[] bytes) {
     this.kind = kind;
     this.bytes = bytes;
     this.offset = offset;

@@ -38,7 +38,6 @@ public final class RdbOutput {
   private final byte[] block;
   private byte[] packed = new byte[256];
   private int at;
-  private long written;
   private long checksum;
 
   /**
@@ -63,11 +62,6 @@ public final class RdbOutput {
     return new RdbOutput(sink, compresses, true, SMALL_BLOCK);
   }
 
-  /** Bytes so far. */
-  public long size() {
-    return written + at;
-  }
-
   /** Of all bytes so far; 0 if it does not sum up. Flushes. */
   long checksum() throws IOException {
     flush();
@@ -86,7 +80,6 @@ public final class RdbOutput {
     if (sums) {
       checksum = Crc64.update(checksum, bytes, from, length);
     }
-    written += length;
     sink.write(bytes, from, length);
   }
 

@@ -83,7 +83,7 @@ public final class RdbWriter {
     ValueWriter.Form form = values.form(((Entry) item).value());
     out.u8(form.type());
     out.string(key.array(), key.start(), key.length());
-    form.write();
+    form.body().write();
   }
 
   /** The end mark and the checksum. */

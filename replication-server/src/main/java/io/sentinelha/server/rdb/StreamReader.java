@@ -31,13 +31,6 @@ final class StreamReader {
     this.in = in;
   }
 
-  static boolean isStream(int type) {
-    return switch (type) {
-      case Types.STREAM, Types.STREAM_2, Types.STREAM_3, Types.STREAM_4, Types.STREAM_5 -> true;
-      default -> false;
-    };
-  }
-
   static StreamValue read(int type, RdbInput in) throws IOException {
     StreamReader reader = new StreamReader(type, in);
     reader.nodes();
@@ -68,13 +61,11 @@ final class StreamReader {
       if (first.length != ID) {
         throw in.corrupt("an id of a stream with " + first.length + " bytes");
       }
-      long at = in.offset();
-      byte[] content = in.string();
-      Listpack elements = new Listpack(content, at);
+      Listpack elements = new Listpack(in);
       while (elements.next()) {
         elements.text(); // That all of them are sound is all that counts here.
       }
-      if (!stream.addNode(id(first), content)) {
+      if (!stream.addNode(id(first), elements.bytes)) {
         throw elements.corrupt("no node of a stream");
       }
     }

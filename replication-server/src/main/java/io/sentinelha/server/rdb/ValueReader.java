@@ -7,6 +7,7 @@ import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.SetValue;
 import io.sentinelha.server.store.collection.ZsetValue;
+import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,36 +29,33 @@ public final class ValueReader {
           case Types.SET -> set(in);
           case Types.ZSET -> zset(in, false);
           case Types.ZSET_2 -> zset(in, true);
-          case Types.HASH -> hash(in);
-          case Types.HASH_ZIPMAP -> {
-            long at = in.offset();
-            yield hash(new Zipmap(in.string(), at));
-          }
-          case Types.HASH_ZIPLIST -> {
-            long at = in.offset();
-            yield hash(new Ziplist(in.string(), at));
-          }
+          case Types.HASH -> hash(in, false);
+          case Types.HASH_ZIPMAP -> hash(new Zipmap(in), in, false);
+          case Types.HASH_ZIPLIST -> hash(new Ziplist(in), in, false);
           case Types.HASH_LISTPACK -> packedHash(in);
           case Types.HASH_TIMED_OF_VALKEY -> throw timedField(in);
-          case Types.HASH_TIMED -> timedHash(in);
-          case Types.HASH_TIMED_LISTPACK -> timedPackedHash(in);
-          case Types.LIST_ZIPLIST -> ziplist(in);
-          case Types.LIST_QUICKLIST -> quicklist(in);
+          case Types.HASH_TIMED -> {
+            in.i64(); // The earliest expiry of a field.
+            yield hash(in, true);
+          }
+          case Types.HASH_TIMED_LISTPACK -> {
+            in.i64();
+            yield hash(new Listpack(in), in, true);
+          }
+          case Types.LIST_ZIPLIST -> ziplists(in, 1);
+          case Types.LIST_QUICKLIST -> ziplists(in, in.count(1));
           case Types.LIST_QUICKLIST_2 -> quicklist2(in);
           case Types.SET_INTSET -> intset(in);
           case Types.SET_LISTPACK -> packedSet(in);
-          case Types.ZSET_ZIPLIST -> {
-            long at = in.offset();
-            yield zset(new Ziplist(in.string(), at));
-          }
-          case Types.ZSET_LISTPACK -> packedZset(in);
+          case Types.ZSET_ZIPLIST -> zset(new Ziplist(in));
+          case Types.ZSET_LISTPACK -> zset(new Listpack(in));
           case Types.STREAM, Types.STREAM_2, Types.STREAM_3, Types.STREAM_4, Types.STREAM_5 ->
               StreamReader.read(type, in);
           case Types.MODULE, Types.MODULE_2 ->
               throw in.corrupt("a value of a module, which is not there");
           default -> throw in.corrupt("unknown type of value or opcode " + type);
         };
-    return value.size() == 0 && !StreamReader.isStream(type) ? null : value;
+    return value.size() == 0 && !(value instanceof StreamValue) ? null : value;
   }
 
   // --- Lists ---
@@ -70,26 +68,15 @@ public final class ValueReader {
     return list;
   }
 
-  private ListValue ziplist(RdbInput in) throws IOException {
+  private ListValue ziplists(RdbInput in, long count) throws IOException {
     ListValue list = new ListValue(forms);
-    addZiplist(list, in);
-    return list;
-  }
-
-  private ListValue quicklist(RdbInput in) throws IOException {
-    ListValue list = new ListValue(forms);
-    for (long left = in.count(1); left > 0; left--) {
-      addZiplist(list, in);
+    for (long left = count; left > 0; left--) {
+      Ziplist elements = new Ziplist(in);
+      while (elements.next()) {
+        list.push(true, elements.text());
+      }
     }
     return list;
-  }
-
-  private static void addZiplist(ListValue list, RdbInput in) throws IOException {
-    long at = in.offset();
-    Ziplist elements = new Ziplist(in.string(), at);
-    while (elements.next()) {
-      list.push(true, elements.text());
-    }
   }
 
   private ListValue quicklist2(RdbInput in) throws IOException {
@@ -101,7 +88,7 @@ public final class ValueReader {
       if (container == Types.PLAIN && content.length > 0) {
         list.push(true, Slice.of(content));
       } else if (container == Types.PACKED) {
-        Listpack elements = new Listpack(content, at);
+        Listpack elements = new Listpack(at, content);
         int size = 0;
         while (elements.next()) {
           size++;
@@ -129,19 +116,16 @@ public final class ValueReader {
   }
 
   private SetValue intset(RdbInput in) throws IOException {
-    long at = in.offset();
-    byte[] content = in.string();
-    Intset members = new Intset(content, at);
+    Intset members = new Intset(in);
     boolean any = false;
     while (members.next()) {
       any = true;
     }
-    return any ? SetValue.ofIntset(forms, content) : new SetValue(forms);
+    return any ? SetValue.ofIntset(forms, members.bytes) : new SetValue(forms);
   }
 
   private SetValue packedSet(RdbInput in) throws IOException {
-    long at = in.offset();
-    Listpack members = new Listpack(in.string(), at);
+    Listpack members = new Listpack(in);
     SetValue set = new SetValue(forms);
     while (members.next()) {
       if (!set.add(members.text())) {
@@ -168,11 +152,6 @@ public final class ValueReader {
     return zset;
   }
 
-  private ZsetValue packedZset(RdbInput in) throws IOException {
-    long at = in.offset();
-    return zset(new Listpack(in.string(), at));
-  }
-
   private ZsetValue zset(Packed elements) throws IOException {
     ZsetValue zset = new ZsetValue(forms);
     while (elements.next()) {
@@ -187,9 +166,12 @@ public final class ValueReader {
 
   // --- Hashes ---
 
-  private HashValue hash(RdbInput in) throws IOException {
+  private HashValue hash(RdbInput in, boolean isTimed) throws IOException {
     HashValue hash = new HashValue(forms);
-    for (long left = in.count(2); left > 0; left--) {
+    for (long left = in.count(isTimed ? 3 : 2); left > 0; left--) {
+      if (isTimed && in.length() != 0) {
+        throw timedField(in);
+      }
       if (!hash.put(Slice.of(in.string()), Slice.of(in.string()))) {
         throw in.corrupt("a field stands twice in a hash");
       }
@@ -197,12 +179,19 @@ public final class ValueReader {
     return hash;
   }
 
-  private HashValue hash(Packed elements) throws IOException {
+  private HashValue hash(Packed elements, RdbInput in, boolean isTimed) throws IOException {
     HashValue hash = new HashValue(forms);
     while (elements.next()) {
       byte[] field = elements.copy();
       elements.require();
-      if (!hash.put(Slice.of(field), elements.text())) {
+      Slice value = isTimed ? Slice.of(elements.copy()) : elements.text();
+      if (isTimed) {
+        elements.require();
+        if (elements.number() != 0) {
+          throw timedField(in);
+        }
+      }
+      if (!hash.put(Slice.of(field), value)) {
         throw elements.corrupt("a field stands twice");
       }
     }
@@ -210,58 +199,20 @@ public final class ValueReader {
   }
 
   private HashValue packedHash(RdbInput in) throws IOException {
-    long at = in.offset();
-    byte[] content = in.string();
-    Listpack elements = new Listpack(content, at);
+    Listpack elements = new Listpack(in);
     int size = 0;
     while (elements.next()) {
       elements.require();
       size++;
     }
-    HashValue hash = size == 0 ? new HashValue(forms) : HashValue.ofListpack(forms, content);
+    HashValue hash = size == 0 ? new HashValue(forms) : HashValue.ofListpack(forms, elements.bytes);
     if (hash == null) {
       throw elements.corrupt("a field stands twice");
     }
     return hash;
   }
 
-  private HashValue timedHash(RdbInput in) throws IOException {
-    in.i64();
-    HashValue hash = new HashValue(forms);
-    for (long left = in.count(3); left > 0; left--) {
-      refuseTime(in, in.length());
-      if (!hash.put(Slice.of(in.string()), Slice.of(in.string()))) {
-        throw in.corrupt("a field stands twice in a hash");
-      }
-    }
-    return hash;
-  }
-
-  private HashValue timedPackedHash(RdbInput in) throws IOException {
-    in.i64();
-    long at = in.offset();
-    Listpack elements = new Listpack(in.string(), at);
-    HashValue hash = new HashValue(forms);
-    while (elements.next()) {
-      byte[] field = elements.copy();
-      elements.require();
-      byte[] value = elements.copy();
-      elements.require();
-      refuseTime(in, elements.number());
-      if (!hash.put(Slice.of(field), Slice.of(value))) {
-        throw elements.corrupt("a field stands twice");
-      }
-    }
-    return hash;
-  }
-
   /** A field that should vanish some day and never does is worse than no data. */
-  private static void refuseTime(RdbInput in, long time) throws RdbException {
-    if (time != 0) {
-      throw timedField(in);
-    }
-  }
-
   private static RdbException timedField(RdbInput in) {
     return in.corrupt("a field of a hash has a time to live, which this server does not have");
   }

@@ -21,11 +21,7 @@ final class ValueWriter {
    * @param type the number of the form
    * @param body writes what follows the key
    */
-  record Form(int type, Body body) {
-    void write() throws IOException {
-      body.write();
-    }
-  }
+  record Form(int type, Body body) {}
 
   interface Body {
     void write() throws IOException;

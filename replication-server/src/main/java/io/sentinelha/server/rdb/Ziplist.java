@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import java.io.IOException;
+
 /**
  * A ziplist, which versions before 7.0 wrote: length (4 bytes), where the last element stands (4),
  * count (2), elements, 0xFF. An element is the length of the one before it, its kind and content.
@@ -16,8 +18,8 @@ final class Ziplist extends Packed {
   private int before;
   private int last;
 
-  Ziplist(byte[] bytes, long offset) throws RdbException {
-    super("ziplist", bytes, offset);
+  Ziplist(RdbInput in) throws IOException {
+    super("ziplist", in.offset(), in.string());
     if (bytes.length < HEADER + 1 || u32(0) != bytes.length || u8(bytes.length - 1) != END) {
       throw corrupt("its length is wrong or its end is missing");
     }

@@ -1,5 +1,7 @@
 package io.sentinelha.server.rdb;
 
+import java.io.IOException;
+
 /**
  * A zipmap, which versions before 2.6 wrote: count (1 byte), then field and value by turns, 0xFF.
  * Behind the length of a value stands how many bytes behind it are unused.
@@ -12,8 +14,8 @@ final class Zipmap extends Packed {
   private int seen;
   private boolean isValue;
 
-  Zipmap(byte[] bytes, long offset) throws RdbException {
-    super("zipmap", bytes, offset);
+  Zipmap(RdbInput in) throws IOException {
+    super("zipmap", in.offset(), in.string());
     if (bytes.length < 2 || u8(bytes.length - 1) != END) {
       throw corrupt("its end is missing");
     }

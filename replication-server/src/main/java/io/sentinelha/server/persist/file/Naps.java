@@ -8,7 +8,6 @@ import java.util.concurrent.locks.LockSupport;
  * moment gives it back. Of one thread.
  */
 public final class Naps {
-
   private static final long NAP_NANOS = 20_000;
 
   /** A nap takes several times as long as it was to, so it must be earned. */
@@ -16,8 +15,6 @@ public final class Naps {
 
   private long sinceNanos;
   private long workedNanos;
-
-  public Naps() {}
 
   /** Work begins now. */
   public void begin() {

@@ -9,7 +9,6 @@ import java.util.Arrays;
  * thread, and in any case faster than one by one.
  */
 abstract class Batches implements RdbVisitor {
-
   private static final int MOST = 256;
 
   /** Something that is no plain item. */
@@ -21,8 +20,6 @@ abstract class Batches implements RdbVisitor {
   private Object[] batch = new Object[MOST];
 
   private int size;
-
-  Batches() {}
 
   /** Passes a batch on, which is the taker's from here on. */
   abstract void pass(Object[] full) throws IOException;

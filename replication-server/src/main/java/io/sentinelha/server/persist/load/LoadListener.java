@@ -7,20 +7,13 @@ import org.jspecify.annotations.Nullable;
 public interface LoadListener {
 
   /** Nobody. */
-  LoadListener NONE =
-      new LoadListener() {
-        @Override
-        public void expired(int database, byte[] key) {}
-
-        @Override
-        public void loaded(@Nullable StreamPosition position) {}
-      };
+  LoadListener NONE = new LoadListener() {};
 
   /** A key was left out, because its time is over. */
-  void expired(int database, byte[] key);
+  default void expired(int database, byte[] key) {}
 
   /** All was loaded, up to here; null if the data belong to no history. */
-  void loaded(@Nullable StreamPosition position);
+  default void loaded(@Nullable StreamPosition position) {}
 
   /** In the place of {@link #loaded}: there is no file to start with. */
   default void foundNothing() {}

@@ -6,15 +6,12 @@ import java.util.function.BiConsumer;
 
 /** How far reading a file has come. Written by one thread, read by the engine's. */
 public final class Progress {
-
   private volatile boolean active;
   private volatile long startedMillis;
   private volatile long total;
   private volatile long read;
   private final AtomicLong keysLoaded = new AtomicLong();
   private final AtomicLong keysExpired = new AtomicLong();
-
-  public Progress() {}
 
   public void begin(long nowMillis, long bytes) {
     startedMillis = nowMillis;
@@ -47,10 +44,6 @@ public final class Progress {
 
   public long startedMillis() {
     return startedMillis;
-  }
-
-  long total() {
-    return total;
   }
 
   public long keysLoaded() {

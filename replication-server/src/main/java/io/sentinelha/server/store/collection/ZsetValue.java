@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A sorted set: members in the order of their scores, and of their bytes where scores are equal. A
  * small one is a {@link PackedZset}, a larger one {@link IndexedZset}.
  *
- * <p>To build one from a file: {@link #ofListpack}, or {@link #put} again and again. To write one:
- * {@link #listpack}, or if that is null a {@link #cursor}.
+ * <p>To build one from a file: {@link #put} again and again. To write one: {@link #listpack}, or if
+ * that is null a {@link #cursor}.
  */
 public final class ZsetValue implements Value {
 
@@ -54,45 +54,6 @@ public final class ZsetValue implements Value {
   }
 
   // --- Files ---
-
-  /**
-   * A sorted set from the listpack of a file.
-   *
-   * @param encoded members and scores by turns
-   * @return null if there are duplicates
-   * @throws IllegalArgumentException if it is damaged
-   */
-  public static @Nullable ZsetValue ofListpack(Forms forms, byte[] encoded) {
-    Listpack row = Listpack.decode(encoded);
-    if (row.count() % 2 != 0) {
-      throw new IllegalArgumentException("listpack: a member without a score");
-    }
-    ZsetValue zset = new ZsetValue(forms);
-    Text member = new Text();
-    Text score = new Text();
-    for (int at = row.first(); at < row.end(); at = row.next(row.next(at))) {
-      row.read(at, member);
-      row.read(row.next(at), score);
-      if (!zset.put(score(score), member.array(), member.start(), member.length())) {
-        return null;
-      }
-    }
-    return zset;
-  }
-
-  private static double score(Text text) {
-    String digits = new String(text.array(), text.start(), text.length(), ISO_8859_1);
-    double score =
-        switch (digits) {
-          case "inf" -> Double.POSITIVE_INFINITY;
-          case "-inf" -> Double.NEGATIVE_INFINITY;
-          default -> Double.parseDouble(digits);
-        };
-    if (Double.isNaN(score)) {
-      throw new IllegalArgumentException("listpack: a score that is no number");
-    }
-    return score;
-  }
 
   /**
    * The row of members and scores as it stands in files; null if it is not kept packed.
