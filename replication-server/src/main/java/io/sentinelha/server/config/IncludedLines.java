@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Reads a file, and others where it includes them. Their names start from the working directory, or
@@ -30,26 +31,22 @@ final class IncludedLines {
   private static final Set<String> WITH_PASSWORDS =
       Set.of("requirepass", "masterauth", "primaryauth", "user");
 
-  /** Takes what is found. */
-  interface Sink {
-    void statement(String origin, List<String> words);
-
-    void problem(String problem);
-  }
-
   private interface Content {
     byte[] read() throws IOException;
   }
 
   private static final FilePattern PATTERNS = new FilePattern(new FilePattern.Folders() {});
 
-  private final Sink sink;
+  private final BiConsumer<String, List<String>> statements;
+  private final List<String> problems;
   private final Deque<Path> open = new ArrayDeque<>();
   private Path directory = Path.of("");
   private int count;
 
-  IncludedLines(Sink sink) {
-    this.sink = sink;
+  /** Passes the origin and the words of each statement on, and adds what is wrong to a list. */
+  IncludedLines(BiConsumer<String, List<String>> statements, List<String> problems) {
+    this.statements = statements;
+    this.problems = problems;
   }
 
   void read(Path file) {
@@ -69,17 +66,17 @@ final class IncludedLines {
     try {
       byte[] content = source.read();
       if (Lines.isUtf16(content)) {
-        sink.problem(name + ": is saved as UTF-16: save the file as UTF-8");
+        problems.add(name + ": is saved as UTF-16: save the file as UTF-8");
         return;
       }
       lines = Lines.of(content);
     } catch (IOException e) {
-      sink.problem(from + ": cannot be read (" + IoReason.of(e) + "): " + file.toAbsolutePath());
+      problems.add(from + ": cannot be read (" + IoReason.of(e) + "): " + file.toAbsolutePath());
       return;
     }
     count += 1 + lines.size();
     if (count > MOST_LINES) {
-      sink.problem(from + ": makes included files longer than " + MOST_LINES + " lines in all");
+      problems.add(from + ": makes included files longer than " + MOST_LINES + " lines in all");
       return;
     }
     open.push(file.toAbsolutePath().normalize());
@@ -95,11 +92,11 @@ final class IncludedLines {
     }
     List<String> words = Words.split(line).orElse(List.of());
     if (words.isEmpty()) {
-      sink.problem(origin + ": unbalanced quotes");
+      problems.add(origin + ": unbalanced quotes");
     } else if (!WITH_PASSWORDS.contains(words.get(0).toLowerCase(Locale.ROOT))
         && words.stream().anyMatch(word -> Words.toText(word).isEmpty())) {
       String name = Words.toText(words.get(0)).orElse("its name");
-      sink.problem(origin + ": " + name + ": must be UTF-8 text");
+      problems.add(origin + ": " + name + ": must be UTF-8 text");
     } else {
       follow(origin, words.stream().map(Words::toAnyText).toList());
     }
@@ -112,14 +109,14 @@ final class IncludedLines {
       if (hasOneValue) {
         include(origin, words.get(1));
       } else {
-        sink.problem(origin + ": include: takes the name of a file, or a pattern");
+        problems.add(origin + ": include: takes the name of a file, or a pattern");
       }
       return;
     }
     if (words.get(0).equalsIgnoreCase("dir") && hasOneValue) {
       directory = path(directory, words.get(1));
     }
-    sink.statement(origin, words);
+    statements.accept(origin, words);
   }
 
   private void include(String origin, String wanted) {
@@ -129,9 +126,9 @@ final class IncludedLines {
       Path beside = path(folder, name);
       Path found = Files.exists(file) || !Files.exists(beside) ? file : beside;
       if (open.contains(found.toAbsolutePath().normalize())) {
-        sink.problem(origin + ": include: leads back to a file that is being read: " + name);
+        problems.add(origin + ": include: leads back to a file that is being read: " + name);
       } else if (open.size() >= DEEPEST) {
-        sink.problem(origin + ": include: is nested more than " + DEEPEST + " deep: " + name);
+        problems.add(origin + ": include: is nested more than " + DEEPEST + " deep: " + name);
       } else {
         read(found, name, origin + ": include", () -> Files.readAllBytes(found));
       }

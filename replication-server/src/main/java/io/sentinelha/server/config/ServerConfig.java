@@ -45,7 +45,7 @@ public final class ServerConfig {
 
   private final List<Statement> statements = new ArrayList<>();
   private final List<String> problems = new ArrayList<>();
-  private final IncludedLines lines = new IncludedLines(new Collector());
+  private final IncludedLines lines = new IncludedLines(this::add, problems);
 
   private ConfigStore store = ConfigStore.NONE;
 
@@ -128,19 +128,11 @@ public final class ServerConfig {
         && !option.strip().equalsIgnoreCase("--save");
   }
 
-  private final class Collector implements IncludedLines.Sink {
-    @Override
-    public void statement(String origin, List<String> words) {
-      String name = words.get(0).toLowerCase(Locale.ROOT);
-      List<String> values = List.copyOf(words.subList(1, words.size()));
-      String line = String.join(" ", words).toLowerCase(Locale.ROOT);
-      statements.add(new Statement(origin, name, SAME_HERE.getOrDefault(line, values)));
-    }
-
-    @Override
-    public void problem(String problem) {
-      problems.add(problem);
-    }
+  private void add(String origin, List<String> words) {
+    String name = words.get(0).toLowerCase(Locale.ROOT);
+    List<String> values = List.copyOf(words.subList(1, words.size()));
+    String line = String.join(" ", words).toLowerCase(Locale.ROOT);
+    statements.add(new Statement(origin, name, SAME_HERE.getOrDefault(line, values)));
   }
 
   /** Takes a line, and words that follow it as they are. */

@@ -46,11 +46,6 @@ final class Conversation {
 
   private static boolean endsWith(ByteBuffer bytes, byte[] end) {
     int from = bytes.position() - end.length;
-    for (int i = 0; i < end.length; i++) {
-      if (from < 0 || bytes.get(from + i) != end[i]) {
-        return false;
-      }
-    }
-    return true;
+    return from >= 0 && bytes.slice(from, end.length).equals(ByteBuffer.wrap(end));
   }
 }

@@ -110,18 +110,8 @@ final class FollowingReplica implements AutoCloseable {
 
   /** The next line that is not empty: those only keep the link awake. */
   private String line() throws IOException {
-    StringBuilder line = new StringBuilder();
-    while (true) {
-      int next = in.read();
-      if (next < 0) {
-        throw new IOException("the server has gone away");
-      }
-      if (next != '\n') {
-        line.append((char) next);
-      } else if (!line.toString().isBlank()) {
-        return line.toString().strip();
-      }
-    }
+    String line = LeadingMaster.line(in);
+    return line.isEmpty() ? line() : line;
   }
 
   private byte[] upTo(String end) throws IOException {

@@ -7,14 +7,11 @@ import java.util.SplittableRandom;
 
 /** Requests of the usual kinds, collected until they are sent. The same ones every time. */
 final class Requests {
-
   private static final int KEYS = 10_000;
   private static final String TEXT = "v".repeat(100);
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
-
-  Requests() {}
 
   void add(String... words) {
     StringBuilder request = new StringBuilder().append('*').append(words.length).append("\r\n");
