@@ -13,7 +13,10 @@ final class MutationTest {
       Map.ofEntries(
           Map.entry("vote given although saving failed", 82),
           Map.entry("votes of other epochs counted", 166),
-          Map.entry("candidate does not stand down", 72),
+          Map.entry("candidate does not stand down", 87),
+          Map.entry("vote told with another epoch", 45),
+          Map.entry("clients told before it is saved", 45),
+          Map.entry("a pause is not ended", 172),
           Map.entry("a master is chosen without a quorum of promises", 132),
           Map.entry("a server that lacks writes may lead", 77),
           Map.entry("a master without a term is left alone", 17),
