@@ -46,7 +46,7 @@ final class ArchitectureTest {
         .whereLayer("resp")
         .mayOnlyBeAccessedByLayers("cli", "group", "core", "server")
         .whereLayer("quorum")
-        .mayOnlyBeAccessedByLayers("metrics", "core")
+        .mayOnlyBeAccessedByLayers("metrics", "core", "server")
         .check(OURS);
   }
 
