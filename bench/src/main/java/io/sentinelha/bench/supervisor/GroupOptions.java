@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -29,6 +30,8 @@ final class GroupOptions {
   /** Whose supervisors a group has. */
   enum Contender {
     OURS,
+    /** Another build of this product, such as the last release. */
+    BASELINE,
     REDIS;
 
     /** As in options and in what is printed. */
@@ -60,7 +63,7 @@ final class GroupOptions {
       names = "--contender",
       split = ",",
       defaultValue = "ours,redis",
-      description = "ours, redis, or both (${DEFAULT-VALUE}).")
+      description = "ours, baseline, redis, or several (${DEFAULT-VALUE}).")
   private Set<Contender> contenders;
 
   @Option(
@@ -84,6 +87,18 @@ final class GroupOptions {
       names = "--our-server",
       description = "Command line of the bundled server (${DEFAULT-VALUE}).")
   private String ourServer = "bin/sentinel server {conf}";
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "LAUNCHER",
+      description = "bin/sentinel of another build, for the contender baseline.")
+  private String baseline = "";
+
+  @Option(
+      names = "--write-safety",
+      paramLabel = "LEVEL",
+      description = "For our supervisors and the baseline's; lossless needs --data bundled.")
+  private Optional<String> writeSafety = Optional.empty();
 
   /**
    * The options of one measurement.
@@ -175,13 +190,21 @@ final class GroupOptions {
 
   /** How the group of a contender is set up; a supervisor of ours comes first. */
   ProcessGroup.Setup setup(Contender contender, List<String> linesOfOurs) {
-    List<String> first = Contenders.command(contender.label(), ours);
+    boolean isBaseline = contender == Contender.BASELINE;
+    if (isBaseline && baseline.isEmpty()) {
+      throw new IllegalArgumentException("--contender baseline needs --baseline LAUNCHER");
+    }
+    List<String> first =
+        isBaseline ? List.of(baseline, "{conf}") : Contenders.command(contender.label(), ours);
     List<String> others = mixed ? Contenders.command(Contender.REDIS.label(), ours) : first;
+    List<String> lines = new ArrayList<>(linesOfOurs);
+    writeSafety.ifPresent(
+        level -> lines.add("sentinel write-safety " + ProcessGroup.NAME + " " + level));
     return new ProcessGroup.Setup(
         List.of(first, others, others),
-        Contenders.servers(servers, ourServer),
+        Contenders.servers(servers, isBaseline ? baseline + " server {conf}" : ourServer),
         downAfter,
         failoverTimeout,
-        contender == Contender.OURS ? linesOfOurs : List.of());
+        contender == Contender.REDIS ? List.of() : lines);
   }
 }
