@@ -96,6 +96,12 @@ public final class NewFile implements SnapshotOutput {
     channel.close();
   }
 
+  /** Closes the file under its temporary name, for content that need not survive a crash. */
+  public void closeUnsynced() throws IOException {
+    drain();
+    channel.close();
+  }
+
   @Override
   public void finish() throws IOException {
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);

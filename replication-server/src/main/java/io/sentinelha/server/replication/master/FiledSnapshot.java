@@ -3,6 +3,7 @@ package io.sentinelha.server.replication.master;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.server.loop.Transport;
+import io.sentinelha.server.persist.file.NewFile;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,52 +24,23 @@ final class FiledSnapshot implements SnapshotOutput {
   private static final int BUFFER = 64 << 10;
 
   private final Path path;
-  private final FileChannel channel;
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER);
+  private final NewFile file;
 
-  private FiledSnapshot(Path path, FileChannel channel) {
+  FiledSnapshot(Path path) throws IOException {
     this.path = path;
-    this.channel = channel;
-  }
-
-  static FiledSnapshot open(Path path) throws IOException {
-    return new FiledSnapshot(
-        path,
-        FileChannel.open(
-            path,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.TRUNCATE_EXISTING));
+    this.file = NewFile.open(path, path, false);
   }
 
   // --- On the thread that encodes ---
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
-    int at = from;
-    int end = from + length;
-    while (at < end) {
-      int part = Math.min(end - at, buffer.remaining());
-      buffer.put(bytes, at, part);
-      at += part;
-      if (!buffer.hasRemaining()) {
-        drain();
-      }
-    }
-  }
-
-  private void drain() throws IOException {
-    buffer.flip();
-    while (buffer.hasRemaining()) {
-      channel.write(buffer);
-    }
-    buffer.clear();
+    file.write(bytes, from, length);
   }
 
   @Override
   public void prepare() throws IOException {
-    drain();
-    channel.close(); // Not synced: after a crash nobody looks for it.
+    file.closeUnsynced();
   }
 
   @Override
@@ -76,12 +48,7 @@ final class FiledSnapshot implements SnapshotOutput {
 
   @Override
   public void abort() {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      log.warn("{} cannot be closed: {}", path, e.toString());
-    }
-    remove();
+    file.abort();
   }
 
   // --- On the engine's thread ---

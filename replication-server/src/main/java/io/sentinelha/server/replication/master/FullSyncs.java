@@ -153,7 +153,7 @@ public final class FullSyncs {
         waiting.forEach(replica -> acceptNow(replica, sockets.share()));
         pump(sockets);
       } else {
-        FiledSnapshot file = FiledSnapshot.open(temporary());
+        FiledSnapshot file = new FiledSnapshot(temporary());
         persistence.snapshot(file, this::ended);
         filed = file;
         waiting.forEach(replica -> acceptNow(replica, null));
