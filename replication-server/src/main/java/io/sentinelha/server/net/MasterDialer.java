@@ -9,7 +9,6 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.NetUtil;
 import io.sentinelha.resp.net.EventLoops;
 import io.sentinelha.resp.net.NetServer;
@@ -73,12 +72,6 @@ public final class MasterDialer implements Dialer {
     return connection;
   }
 
-  private SslContext context() throws IOException {
-    SslContextBuilder builder = SslContextBuilder.forClient();
-    server.settings().tls().toClient(builder);
-    return builder.build();
-  }
-
   /** Empty if the name is not known. */
   private static Deque<InetAddress> addresses(String host) {
     try {
@@ -97,8 +90,8 @@ public final class MasterDialer implements Dialer {
     }
     @Nullable SslContext context;
     try {
-      context = route.tls() ? context() : null;
-    } catch (IllegalArgumentException | IOException e) {
+      context = route.tls() ? server.settings().tls().clientContext() : null;
+    } catch (IllegalArgumentException e) {
       connection.failed(String.valueOf(e.getMessage()));
       return;
     }

@@ -94,45 +94,38 @@ public final class TlsFiles {
         password(value(kind + "key-file-pass")));
   }
 
-  /** What a connection that goes out needs of the files, as they were when they were read. */
-  record Outgoing(
-      List<X509Certificate> authorities,
-      List<String> protocols,
-      Optional<List<String>> ciphers,
-      Optional<OwnCertificate> own) {
-
-    /** The name of the other end is not compared, as in Redis: it is often an address. */
-    void prepare(SslContextBuilder builder) {
-      builder
-          .sslProvider(SslProvider.JDK)
-          .endpointIdentificationAlgorithm(null)
-          .trustManager(authorities)
-          .protocols(protocols);
-      ciphers.ifPresent(builder::ciphers);
-      own.ifPresent(ours -> builder.keyManager(ours.key(), ours.certificates()));
+  /** For connections that go out; see {@link #toClient}. */
+  public SslContext client() {
+    SslContextBuilder builder = SslContextBuilder.forClient();
+    toClient(builder);
+    try {
+      return builder.build();
+    } catch (IOException e) {
+      throw unusable(e);
     }
   }
 
   /**
-   * For a connection that goes out: our certificate if there is one, and trust in the authorities.
+   * Adds our certificate if there is one, and trust in the authorities. The name of the other end
+   * is not compared, as in Redis: it is often an address.
    */
   public void toClient(SslContextBuilder builder) {
-    outgoing().prepare(builder);
-  }
-
-  Outgoing outgoing() {
     if (!hasAuthorities()) {
       throw new IllegalArgumentException("tls-replication needs tls-ca-cert-file");
     }
     requireReadable();
     try {
+      builder
+          .sslProvider(SslProvider.JDK)
+          .endpointIdentificationAlgorithm(null)
+          .trustManager(Pem.certificates(new ByteArrayInputStream(authorities())))
+          .protocols(protocols());
+      ciphers().ifPresent(builder::ciphers);
       String kind = value("tls-client-cert-file").isEmpty() ? "tls-" : "tls-client-";
-      boolean hasOwn = !value(kind + "cert-file").isEmpty();
-      return new Outgoing(
-          Pem.certificates(new ByteArrayInputStream(authorities())),
-          protocols(),
-          ciphers(),
-          hasOwn ? Optional.of(own(kind)) : Optional.empty());
+      if (!value(kind + "cert-file").isEmpty()) {
+        OwnCertificate own = own(kind);
+        builder.keyManager(own.key(), own.certificates());
+      }
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw unusable(e);
     }

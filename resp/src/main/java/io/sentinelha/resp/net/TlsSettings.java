@@ -1,7 +1,6 @@
 package io.sentinelha.resp.net;
 
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
@@ -46,8 +45,10 @@ public final class TlsSettings {
   private List<Long> state = List.of();
   private long ticks;
 
-  /** What the last connection that went out had: those that follow may be on other threads. */
-  private volatile TlsFiles.@Nullable Outgoing outgoing;
+  private @Nullable SslContext clientContext;
+
+  /** The directives and the state of the files when {@link #clientContext} was last built. */
+  private List<Object> clientSource = List.of();
 
   TlsSettings() {}
 
@@ -117,22 +118,28 @@ public final class TlsSettings {
   }
 
   /**
-   * Prepares a connection that goes out; see {@link TlsFiles#toClient}. While files cannot be used,
-   * perhaps because only one of two has been replaced yet, the old ones are.
+   * For a new outgoing connection. The context is built again only when the directives or their
+   * files change, because reconnecting to a dead node must be cheap. While the files cannot be
+   * used, perhaps because only one of two has been replaced yet, the old context stays.
    *
    * @throws IllegalArgumentException with a sentence for the user
    */
-  public void toClient(SslContextBuilder builder) {
-    TlsFiles.Outgoing last = outgoing;
-    try {
-      last = files().outgoing();
-    } catch (IllegalArgumentException e) {
-      if (last == null) {
-        throw e;
+  public synchronized SslContext clientContext() {
+    TlsFiles files = files();
+    List<Object> source = List.of(settings.stream().map(Setting::get).toList(), files.state());
+    SslContext current = clientContext;
+    if (current == null || !source.equals(clientSource)) {
+      try {
+        current = files.client();
+      } catch (IllegalArgumentException e) {
+        if (current == null) {
+          throw e;
+        }
+        log.warn("the old certificates stay in use for outgoing connections: {}", e.getMessage());
       }
-      log.warn("the old certificates stay in use for a connection: {}", e.getMessage());
+      clientContext = current;
+      clientSource = source;
     }
-    outgoing = last;
-    last.prepare(builder);
+    return current;
   }
 }

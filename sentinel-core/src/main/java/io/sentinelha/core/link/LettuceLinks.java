@@ -5,8 +5,6 @@ import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SocketOptions;
-import io.lettuce.core.SslOptions;
-import io.lettuce.core.SslVerifyMode;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulConnection;
 import io.lettuce.core.codec.StringCodec;
@@ -16,7 +14,7 @@ import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultClientResources;
 import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
 import io.netty.channel.EventLoop;
-import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslContext;
 import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.Effect;
@@ -38,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +56,7 @@ public final class LettuceLinks implements AutoCloseable {
    * @param ownPassword logs in to peers when no other credentials are configured for them
    * @param sourceAddress local address of all connections; empty to let the system choose
    * @param addresses where host names led last
-   * @param tls prepares each encrypted connection; empty if none is
+   * @param tls the context for each new connection; empty without TLS
    */
   public record Settings(
       String myId,
@@ -65,7 +64,7 @@ public final class LettuceLinks implements AutoCloseable {
       Optional<String> sourceAddress,
       int threads,
       Map<String, String> addresses,
-      Optional<Consumer<SslContextBuilder>> tls) {}
+      Optional<Supplier<SslContext>> tls) {}
 
   private record Key(LinkId link, ChannelKind kind) {}
 
@@ -97,7 +96,7 @@ public final class LettuceLinks implements AutoCloseable {
   public LettuceLinks(Settings settings, Consumer<Event> sink) {
     this.settings = settings;
     this.sink = sink;
-    this.wiring = new Wiring(settings.sourceAddress(), settings.tls().isPresent());
+    this.wiring = new Wiring(settings.sourceAddress(), settings.tls());
     this.resources =
         DefaultClientResources.builder()
             .eventLoopGroupProvider(new DefaultEventLoopGroupProvider(settings.threads()))
@@ -121,18 +120,10 @@ public final class LettuceLinks implements AutoCloseable {
             .pingBeforeActivateConnection(false)
             .maintNotificationsConfig(MaintNotificationsConfig.disabled())
             .publishOnScheduler(false)
-            .sslOptions(encryption(settings))
             .timeoutOptions(TimeoutOptions.builder().timeoutCommands(false).build())
             .socketOptions(
                 SocketOptions.builder().connectTimeout(CONNECT_TIMEOUT).tcpNoDelay(true).build())
             .build());
-  }
-
-  private static SslOptions encryption(Settings settings) {
-    return settings
-        .tls()
-        .map(prepare -> SslOptions.builder().sslContext(prepare).build())
-        .orElseGet(SslOptions::create);
   }
 
   /**
@@ -230,8 +221,7 @@ public final class LettuceLinks implements AutoCloseable {
   private CompletionStage<? extends StatefulConnection<String, String>> connect(
       Effect.Open order, String host) {
     RedisURI uri = uri(host, order.address().port());
-    uri.setSsl(settings.tls().isPresent());
-    uri.setVerifyPeer(SslVerifyMode.CA); // The name is often an address, as in Redis.
+
     return order.kind() == ChannelKind.COMMAND
         ? client.connectAsync(StringCodec.UTF8, uri)
         : client.connectPubSubAsync(StringCodec.UTF8, uri);

@@ -4,10 +4,9 @@ import io.lettuce.core.resource.NettyCustomizer;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -24,12 +23,12 @@ final class Wiring implements NettyCustomizer {
   private static final ThreadLocal<LastWords> NEXT = new ThreadLocal<>();
 
   private final Optional<String> sourceAddress;
-  private final boolean isEncrypted;
+  private final Optional<Supplier<SslContext>> tls;
   private final Set<EventLoop> loops = ConcurrentHashMap.newKeySet();
 
-  Wiring(Optional<String> sourceAddress, boolean isEncrypted) {
+  Wiring(Optional<String> sourceAddress, Optional<Supplier<SslContext>> tls) {
     this.sourceAddress = sourceAddress;
-    this.isEncrypted = isEncrypted;
+    this.tls = tls;
   }
 
   /** Makes a connection that is listened in on from its first byte. */
@@ -44,7 +43,7 @@ final class Wiring implements NettyCustomizer {
 
   @Override
   public void afterBootstrapInitialized(Bootstrap bootstrap) {
-    if (!isEncrypted) { // TLS tries again for ever when a buffer is not as large as it asked for.
+    if (tls.isEmpty()) { // TLS tries again for ever when a buffer is not as large as it asked for.
       bootstrap.option(ChannelOption.ALLOCATOR, new ThriftyAllocator(ByteBufAllocator.DEFAULT));
     }
     // Who hangs up while something is being sent to him may have said why: that is read first.
@@ -63,12 +62,10 @@ final class Wiring implements NettyCustomizer {
     loops.add(channel.eventLoop());
     LastWords listener = channel.attr(LISTENER).get();
     if (listener != null) {
-      ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
-      if (tls == null) {
-        channel.pipeline().addFirst(listener);
-      } else {
-        channel.pipeline().addAfter(tls.name(), null, listener);
-      }
+      channel.pipeline().addFirst(listener);
     }
+    // Not Lettuce's TLS, which builds a context for every attempt to connect.
+    tls.ifPresent(
+        context -> channel.pipeline().addFirst(context.get().newHandler(channel.alloc())));
   }
 }

@@ -2,7 +2,6 @@ package io.sentinelha.core.runtime;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.sentinelha.core.command.SentinelCommands;
 import io.sentinelha.core.command.SentinelServer;
 import io.sentinelha.core.config.SentinelConfig;
@@ -162,9 +161,9 @@ final class Listener implements AutoCloseable {
     return server;
   }
 
-  /** Prepares a connection to a node or a peer that is encrypted. */
-  void encrypt(SslContextBuilder builder) {
-    net.settings().tls().toClient(builder);
+  /** For an encrypted connection to a node or a peer. */
+  SslContext clientContext() {
+    return net.settings().tls().clientContext();
   }
 
   /** The directives about TLS, as far as connections to others are encrypted. */

@@ -142,7 +142,7 @@ public final class Supervisor implements AutoCloseable {
                 settings.listen().sourceAddress(),
                 LINK_THREADS,
                 state.addresses(),
-                settings.tls().onLinks() ? Optional.of(listener::encrypt) : Optional.empty()),
+                settings.tls().onLinks() ? Optional.of(listener::clientContext) : Optional.empty()),
             event -> {
               addresses.look(event);
               post(event);
