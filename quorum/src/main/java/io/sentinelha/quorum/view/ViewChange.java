@@ -42,6 +42,14 @@ public final class ViewChange {
             .orElseGet(() -> new View(firstEra(), Term.NONE, 0, List.of(initial)));
   }
 
+  private ViewChange(ViewChange change, View latest) {
+    this.term = change.term;
+    this.known = change.known;
+    this.promises = change.promises;
+    this.promisers = change.promisers;
+    this.latest = latest;
+  }
+
   /** Ranks from the time before the first view stay valid. */
   private long firstEra() {
     long era = promises.stream().map(Report::rank).max(Rank::compareTo).orElse(Rank.NONE).era();
@@ -110,9 +118,9 @@ public final class ViewChange {
     return new View(latest.era(), term, 0, latest.sets());
   }
 
-  /** The view of a master that an operator forces without a quorum: only who promised counts. */
-  public View forcedView() {
+  /** The view change that an operator forces without a quorum: among those that have promised. */
+  public ViewChange forced() {
     ReplicaSet remaining = new ReplicaSet(latest.newestSet().syncReplicas(), promisers);
-    return new View(latest.era(), term, 0, List.of(remaining));
+    return new ViewChange(this, new View(latest.era(), latest.term(), 0, List.of(remaining)));
   }
 }

@@ -136,7 +136,7 @@ final class ViewChangeTest {
 
   @Test
   void aForcedViewHoldsOnlyTheServersThatPromised() {
-    assertThat(change(promise(member(C, three), 10)).forcedView())
+    assertThat(change(promise(member(C, three), 10)).forced().nextView())
         .isEqualTo(view(SECOND, set(1, C)));
   }
 }

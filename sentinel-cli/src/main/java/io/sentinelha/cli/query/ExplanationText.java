@@ -96,6 +96,8 @@ final class ExplanationText {
                               ": " + replica + " was promoted, but the failover was not finished: ")
                       .orElse(" was NOT failed over: ")
                   + named(reason));
+      case "kept" ->
+          out.println(name + " keeps its master " + end.text("from") + ", in a new term");
       case "interrupted" -> out.println(name + ": the failover was not seen to its end: " + reason);
       case STAYED ->
           out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
@@ -108,7 +110,11 @@ final class ExplanationText {
       out.println("  leader  " + (leader.isEmpty() ? "not known" : leader));
     }
     chosen().ifPresent(c -> out.println("  chosen  " + c));
-    if (hasLoss()) {
+    boolean isAssessed =
+        List.of("switched", "kept").contains(end.text("outcome")) && !reason.isEmpty();
+    if (isAssessed) {
+      out.println("  writes  " + reason);
+    } else if (hasLoss()) {
       out.println("  lost    " + loss.inShort());
     }
   }
@@ -133,6 +139,7 @@ final class ExplanationText {
             .orElse("");
     return switch (main.text("cause")) {
       case "ordered" -> "an operator ordered it";
+      case "no-term" -> "a lossless master needs a new term at first, and after a restart";
       case "unseen" -> "not known to those who tell";
       case "went-back" ->
           "it came back without data that it had, or nothing tells that it has them";

@@ -81,7 +81,8 @@ public record Account(
     CAME_BACK_EMPTY("came back without its data, which the replicas still have"),
     ORDERED("ordered by an operator"),
     UNSEEN("not seen by this supervisor itself"),
-    WENT_BACK("restarted, and came back without data that it had");
+    WENT_BACK("restarted, and came back without data that it had"),
+    NO_TERM("the master of a lossless group needs a new term");
 
     private final String text;
 
@@ -101,7 +102,9 @@ public record Account(
     /** It was given up; a later attempt has an account of its own. */
     ABORTED,
     /** There was none: the primary came back by itself. */
-    STAYED
+    STAYED,
+    /** A view change of a lossless group confirmed the same master. */
+    KEPT
   }
 
   /** What happened at one moment. */

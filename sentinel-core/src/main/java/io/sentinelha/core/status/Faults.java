@@ -162,7 +162,8 @@ final class Faults {
                   "no replica is fit",
                   "mend a replica; 'sentinel what-if' says why each is unfit"));
     }
-    return primary.restraint().filter(r -> r.until() > now).map(this::heldBack);
+    return LosslessFindings.obstacle(primary)
+        .or(() -> primary.restraint().filter(r -> r.until() > now).map(this::heldBack));
   }
 
   private Finding heldBack(Restraint restraint) {

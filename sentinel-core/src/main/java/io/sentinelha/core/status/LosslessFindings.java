@@ -4,8 +4,14 @@ import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.view.Report;
+import io.sentinelha.quorum.view.Term;
+import io.sentinelha.quorum.view.View;
+import io.sentinelha.quorum.view.ViewChange;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What keeps a lossless group from confirming writes, or weakens its guarantee. */
@@ -34,6 +40,43 @@ final class LosslessFindings {
                         + "' goes on without those servers, and may lose writes"));
   }
 
+  /** Present if the replicas that are up would be too few for a view change without the master. */
+  static Optional<Finding> obstacle(PrimaryView primary) {
+    Optional<View> view =
+        nodes(primary).flatMap(node -> report(node).flatMap(Report::view).stream()).findFirst();
+    if (!primary.settings().isLossless() || view.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Report> promises = new HashMap<>();
+    for (NodeView replica : primary.replicas()) {
+      report(replica)
+          .filter(any -> !replica.isDown())
+          .ifPresent(last -> promises.put(replica.address().toString(), asPromise(last)));
+    }
+
+    return new ViewChange(Term.NONE, promises, view.get().newestSet(), Set.of())
+        .setWithoutQuorum()
+        .map(
+            set ->
+                Finding.critical(
+                    "too-few-servers",
+                    "without the master, too few of the "
+                        + set.members().size()
+                        + " servers could prove that they have every acknowledged write",
+                    "start the replicas that are down, or add one; 'sentinel failover "
+                        + primary.name()
+                        + "' promotes one anyway, and may lose writes"));
+  }
+
+  private static Stream<NodeView> nodes(PrimaryView primary) {
+    return Stream.concat(Stream.of(primary.node()), primary.replicas().stream());
+  }
+
+  private static Report asPromise(Report last) {
+    return new Report(
+        last.id(), Term.NONE, last.view(), last.rank(), last.position(), last.witness(), false);
+  }
+
   static List<Finding> weakSpots(PrimaryView primary) {
     if (!primary.settings().isLossless() || primary.node().infoText().isEmpty()) {
       return List.of();
@@ -47,7 +90,7 @@ final class LosslessFindings {
                   + ", but its guarantees are not in effect",
               "run the bundled server of this release on every node, and let all replicas connect"));
     }
-    return Stream.concat(Stream.of(primary.node()), primary.replicas().stream())
+    return nodes(primary)
         .flatMap(node -> persistence(node).map(found -> found.about(node.address())).stream())
         .toList();
   }

@@ -52,7 +52,8 @@ public record Forecast(
     NO_GOOD_REPLICA("no-good-replica"),
     NOT_IN_TIME("not-in-time"),
     PAUSED("paused"),
-    UNDER_WAY("under-way");
+    UNDER_WAY("under-way"),
+    UNSAFE("unsafe");
 
     private final String word;
 
@@ -116,6 +117,7 @@ public record Forecast(
       case UNSAVED -> no + "this supervisor cannot save its state, so it does not vote";
       case NO_GOOD_REPLICA ->
           no + (replicas.isEmpty() ? "no replica is known" : "no replica is fit");
+      case UNSAFE -> no + "no replica could prove that it has every acknowledged write";
       case NOT_IN_TIME -> no + "it would not be done within the failover timeout";
       case PAUSED -> no + "failovers are held back (SENTINEL MASTER shows why and how long)";
       case UNDER_WAY -> "is being failed over now";

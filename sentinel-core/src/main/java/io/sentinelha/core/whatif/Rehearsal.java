@@ -44,6 +44,7 @@ final class Rehearsal {
     STOOD,
     ELECTED,
     NO_GOOD_REPLICA,
+    UNSAFE,
     PROMOTED
   }
 
@@ -292,6 +293,10 @@ final class Rehearsal {
       case "-failover-abort-not-elected", "-failover-abort-slave-timeout" -> ended = true;
       case "-failover-abort-no-good-slave" -> {
         stage = Stage.NO_GOOD_REPLICA;
+        ended = true;
+      }
+      case "-failover-abort-unsafe" -> {
+        stage = Stage.UNSAFE;
         ended = true;
       }
       case "+selected-slave" -> verdicts = judge();

@@ -100,6 +100,7 @@ public final class WhatIf {
     return switch (end.stage()) {
       case PROMOTED -> Outcome.PROMOTION;
       case NO_GOOD_REPLICA -> Outcome.NO_GOOD_REPLICA;
+      case UNSAFE -> Outcome.UNSAFE;
       case ELECTED -> Outcome.NOT_IN_TIME;
       case HELD_BACK -> Outcome.PAUSED;
       case FOUND_DOWN, STOOD -> {

@@ -222,6 +222,24 @@ final class ViewChangeScenarioTest {
     group.assertRecovers();
   }
 
+  /** The supervisors remember a view in which the empty servers are no members. */
+  @Test
+  void afterTheOtherMembersWereReplacedAForcedFailoverGoesOnWithoutTheLastOne() {
+    group.start();
+    world.servers().forEach(DataServer::kill);
+    world.run(3_000);
+    first.restart(Start.EMPTY);
+    second.restart(Start.EMPTY);
+    second.follow(Optional.of(first.address));
+    world.run(20_000);
+    assertThat(world.servers()).noneMatch(DataServer::isLeading);
+
+    group.forceFailover();
+
+    world.until("a master", () -> first.isLeading() || second.isLeading(), 4_000);
+    assertThat(group.events()).contains("+failover-unsafe");
+  }
+
   /** Each digit is a server of release fba73d48. */
   @ParameterizedTest
   @ValueSource(strings = {"123", "1", "2", "3", "23"})

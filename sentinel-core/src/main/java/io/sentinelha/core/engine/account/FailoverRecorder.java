@@ -19,6 +19,7 @@ import io.sentinelha.core.engine.model.Failover.Reconfiguring;
 import io.sentinelha.core.engine.model.FailoverObserver;
 import io.sentinelha.core.engine.model.Peer;
 import io.sentinelha.core.engine.model.PeerState;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 import io.sentinelha.quorum.Epoch;
@@ -54,7 +55,10 @@ public final class FailoverRecorder implements FailoverObserver {
   // The attempt.
   private Epoch epoch = Epoch.ZERO;
   private boolean open;
-  private boolean forced;
+
+  /** Why this supervisor started the election, if not because the master is down. */
+  private Optional<Cause> trigger = Optional.empty();
+
   private Standing standing = Standing.OBSERVER;
   private Outcome outcome = Outcome.UNDER_WAY;
   private String reason = "";
@@ -160,9 +164,14 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void stood(Epoch in, boolean byOrder) {
     begin(in);
-    forced = byOrder;
+    Optional<Cause> ordered = Optional.of(Cause.ORDERED).filter(any -> byOrder);
+    trigger =
+        primary.failover().switchover().flatMap(SwitchoverRequest::to).equals(from)
+            ? Optional.of(Cause.NO_TERM)
+            : ordered;
     standing = Standing.CANDIDATE;
-    note(What.CANDIDATE, ctx.myId, "epoch " + in + (byOrder ? ", ordered by an operator" : ""));
+    note(
+        What.CANDIDATE, ctx.myId, "epoch " + in + trigger.map(why -> ", " + why.text()).orElse(""));
     ownVote(ctx.myId);
   }
 
@@ -211,7 +220,7 @@ public final class FailoverRecorder implements FailoverObserver {
   public void elected() {
     standing = Standing.LEADER;
     leader = Optional.of(ctx.myId);
-    boolean isAlone = forced && !primary.needsVotesWhenOrdered();
+    boolean isAlone = trigger.isPresent() && !primary.needsVotesWhenOrdered();
     note(What.ELECTED, ctx.myId, isAlone ? "ordered: no votes needed" : tally(ctx.myId));
     handOut();
   }
@@ -237,6 +246,11 @@ public final class FailoverRecorder implements FailoverObserver {
   public void selected(DataNode chosen) {
     note(What.SELECTED, chosen.address, "");
     handOut();
+  }
+
+  @Override
+  public void assessed(String verdict) {
+    reason = verdict;
   }
 
   @Override
@@ -288,7 +302,7 @@ public final class FailoverRecorder implements FailoverObserver {
   public void switched(Endpoint where) {
     to = Optional.of(where);
     note(What.SWITCHED, where, "");
-    finish(Outcome.SWITCHED, "");
+    finish(Outcome.SWITCHED, reason);
   }
 
   @Override
@@ -313,6 +327,13 @@ public final class FailoverRecorder implements FailoverObserver {
     return open && primary.failover() instanceof Reconfiguring r && r.formerDemoted()
         ? Optional.of(r.promoted())
         : Optional.empty();
+  }
+
+  @Override
+  public void kept() {
+    if (open) {
+      finish(Outcome.KEPT, reason);
+    }
   }
 
   @Override
@@ -345,7 +366,7 @@ public final class FailoverRecorder implements FailoverObserver {
     aborted("nothing was heard of it until epoch " + in + " took its place");
     epoch = in;
     open = true;
-    forced = false;
+    trigger = Optional.empty();
     standing = Standing.OBSERVER;
     outcome = Outcome.UNDER_WAY;
     reason = "";
@@ -396,7 +417,7 @@ public final class FailoverRecorder implements FailoverObserver {
   private void noteWhoWasNotReached() {
     if (isOwn()) {
       for (PeerState peerState : primary.peerStates()) {
-        if (!forced && !peerState.peer.link.isOpen()) {
+        if (trigger.isEmpty() && !peerState.peer.link.isOpen()) {
           votes.notReached(peerState.peer.runId);
         }
       }
@@ -436,7 +457,7 @@ public final class FailoverRecorder implements FailoverObserver {
         epoch.value(),
         ctx.myId,
         standing,
-        forced ? Cause.ORDERED : crisis.cause(),
+        trigger.orElseGet(crisis::cause),
         outcome,
         reason,
         from.orElse(primary.node().address),
@@ -460,7 +481,7 @@ public final class FailoverRecorder implements FailoverObserver {
     crisis.pass(archive);
     epoch = archive.value(Epoch.class, epoch);
     open = archive.flag(open);
-    forced = archive.flag(forced);
+    trigger = archive.optional(Cause.class, trigger);
     standing = archive.value(Standing.class, standing);
     outcome = archive.value(Outcome.class, outcome);
     reason = archive.value(String.class, reason);

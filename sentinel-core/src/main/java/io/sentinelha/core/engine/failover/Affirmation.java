@@ -36,7 +36,7 @@ final class Affirmation {
     primary.wantHello();
     ctx.announce(Notices.primary(Level.WARNING, "+master-affirmed", primary));
     primary.advance(stage.abort());
-    primary.observer.aborted("the master stays, in a newer epoch");
+    primary.observer.kept();
     Switchover.failed(ctx, primary, stage.switchover(), "the replica could not take over");
     primary.candidacy.crisisOver();
   }

@@ -35,13 +35,26 @@ public final class PromiseRound {
   private static final long REPEAT_MILLIS = 25;
   private static final long REFUSED_MILLIS = 250;
 
+  /** How many members of a replica set have promised with their data. */
+  private record Witnesses(int found, int members, int needed) {
+    @Override
+    public String toString() {
+      return found
+          + " of "
+          + members
+          + " servers answered with their data, "
+          + needed
+          + " are needed";
+    }
+  }
+
   private final Context ctx;
   private final WatchedPrimary primary;
   private final Promising stage;
   private final NextDeadline deadline;
   private final Mode mode;
   private final List<DataNode> servers;
-  private final ViewChange change;
+  private ViewChange change;
 
   private PromiseRound(
       Context ctx, WatchedPrimary primary, Promising stage, NextDeadline deadline) {
@@ -82,10 +95,21 @@ public final class PromiseRound {
       if (late) {
         primary.candidacy.timedOut();
       }
-      abort("acknowledged writes may be missing: " + figures(lacking.get()));
+      abort("acknowledged writes may be missing: " + witnesses(lacking.get()));
       return;
     }
-    choose(candidates(), lacking);
+    // If every member was replaced by an empty server, there is a quorum but no server may lead.
+    boolean hasMember = servers.stream().filter(this::hasPromised).anyMatch(this::isEligible);
+    Optional<Witnesses> shortfall = Optional.empty();
+    if (mayLoseWrites() && (lacking.isPresent() || !hasMember)) {
+      shortfall = Optional.of(witnesses(lacking.orElse(change.nextView().newestSet())));
+      change = change.forced();
+    }
+    choose(candidates(), shortfall);
+  }
+
+  private boolean isEligible(DataNode node) {
+    return change.isEligible(promise(node));
   }
 
   /** SENTINEL FAILOVER is carried out even without a quorum; a switchover is not. */
@@ -165,7 +189,7 @@ public final class PromiseRound {
     primary.observer.judged(
         Verdicts.of(promised.stream().filter(n -> n != primary.node()).toList(), context));
     return promised.stream()
-        .filter(node -> change.isEligible(promise(node)))
+        .filter(this::isEligible)
         .filter(
             node ->
                 node == primary.node()
@@ -186,7 +210,7 @@ public final class PromiseRound {
     return master.link.isOpen() && (!master.isDown() || master.role().reported() == Role.REPLICA);
   }
 
-  private void choose(List<DataNode> candidates, Optional<ReplicaSet> lacking) {
+  private void choose(List<DataNode> candidates, Optional<Witnesses> lacking) {
     long limit =
         stage
             .switchover()
@@ -245,26 +269,24 @@ public final class PromiseRound {
             stage.epoch().value(), address, source.position().offset(), history));
   }
 
-  private void lead(DataNode chosen, Optional<ReplicaSet> lacking) {
+  private void lead(DataNode chosen, Optional<Witnesses> lacking) {
+    View view = change.nextView();
+    Witnesses witnesses = lacking.orElse(witnesses(view.newestSet()));
     if (lacking.isPresent() || !change.isUpToDate(promise(chosen))) {
-      ReplicaSet set = lacking.orElse(change.nextView().newestSet());
-      Promotion.warnUnsafe(ctx, chosen, change.witnessesIn(set), needed(set));
+      Promotion.warnUnsafe(ctx, chosen, witnesses.found, witnesses.needed);
+    } else if (view.sets().stream()
+        .allMatch(set -> change.witnessesIn(set) >= set.promiseQuorum())) {
+      primary.observer.assessed(
+          "no acknowledged write is lost: a quorum of the servers had their data");
+    } else {
+      primary.observer.assessed("acknowledged writes may be lost: too many servers had lost data");
     }
-    View view = lacking.isPresent() ? change.forcedView() : change.nextView();
     Promotion.promote(ctx, stage, chosen, Optional.of(view).filter(v -> mode == Mode.PROMISES));
   }
 
-  private static int needed(ReplicaSet set) {
-    return Math.max(set.promiseQuorum(), set.writeQuorum());
-  }
-
-  private String figures(ReplicaSet set) {
-    return change.witnessesIn(set)
-        + " of "
-        + set.members().size()
-        + " servers answered with their data, "
-        + needed(set)
-        + " are needed";
+  private Witnesses witnesses(ReplicaSet set) {
+    int needed = Math.max(set.promiseQuorum(), set.writeQuorum());
+    return new Witnesses(change.witnessesIn(set), set.members().size(), needed);
   }
 
   private void abort(String why) {

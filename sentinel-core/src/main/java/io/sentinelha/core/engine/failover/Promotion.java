@@ -185,6 +185,8 @@ public final class Promotion {
   }
 
   static void warnUnsafe(Context ctx, DataNode chosen, int answered, int needed) {
+    chosen.primary.observer.assessed(
+        "acknowledged writes may be lost: forced by an operator (+failover-unsafe)");
     String figures = " cut-off " + answered + "/" + needed;
     ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", chosen.primary, chosen, figures));
   }

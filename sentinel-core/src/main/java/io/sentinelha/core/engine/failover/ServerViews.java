@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.context.Times;
@@ -138,6 +139,16 @@ public final class ServerViews {
         .flatMap(set -> set.members().stream())
         .distinct()
         .toList();
+  }
+
+  /** The members' ids. Empty if no replica that answers has one: an operator may then force any. */
+  static Set<String> eligibleIds(WatchedPrimary primary) {
+    Set<String> ids = members(primary).stream().map(Member::id).collect(toSet());
+    boolean hasMember =
+        reachable(primary).stream()
+            .filter(node -> node != primary.node())
+            .anyMatch(node -> ids.contains(node.info().report().map(Report::id).orElse("")));
+    return hasMember ? ids : Set.of();
   }
 
   /**

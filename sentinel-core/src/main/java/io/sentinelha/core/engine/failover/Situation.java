@@ -1,7 +1,5 @@
 package io.sentinelha.core.engine.failover;
 
-import static java.util.stream.Collectors.toSet;
-
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.context.Context;
@@ -9,7 +7,6 @@ import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.model.WriteDrain;
-import io.sentinelha.quorum.view.Member;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -46,9 +43,7 @@ public final class Situation {
             continued(primary),
             offsetFirst,
             byRank,
-            byRank
-                ? ServerViews.members(primary).stream().map(Member::id).collect(toSet())
-                : Set.of());
+            byRank ? ServerViews.eligibleIds(primary) : Set.of());
     boolean someCatchUp = primary.replicas().stream().anyMatch(r -> !r.recovery.isOver());
     return someCatchUp
         ? plain.with(ReplicaSelection.select(List.copyOf(primary.replicas()), plain))

@@ -71,6 +71,9 @@ public interface FailoverObserver {
 
   void selected(DataNode chosen);
 
+  /** What the choice means for acknowledged writes, in a lossless group. */
+  void assessed(String verdict);
+
   void promotionSent(DataNode chosen);
 
   /** The first order failed; it is given again in another form. */
@@ -92,6 +95,9 @@ public interface FailoverObserver {
 
   /** A peer told of a newer configuration; called while the former primary is still watched. */
   void movedBy(Peer teller, Endpoint where, Epoch in);
+
+  /** A view change has ended with the same master. */
+  void kept();
 
   /** An own attempt came to nothing. */
   void aborted(String why);

@@ -175,7 +175,7 @@ public final class HelloHandler {
           ServerViews.mode(primary) != ServerViews.Mode.NONE
               && !primary.votes.epoch().isAfter(config);
       if (primary.isIdle() && endsViewChange) {
-        primary.observer.aborted("the master stays, in a newer epoch");
+        primary.observer.kept();
         primary.candidacy.crisisOver();
         primary.nodes().forEach(DataNode::wantInfo);
       }

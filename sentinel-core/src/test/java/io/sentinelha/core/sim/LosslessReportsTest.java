@@ -1,0 +1,90 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Account;
+import io.sentinelha.core.status.StatusJson;
+import io.sentinelha.core.whatif.Forecast;
+import io.sentinelha.core.whatif.WhatIf;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What status, what-if and the history say about a lossless group. */
+final class LosslessReportsTest {
+
+  private final LosslessGroup group = LosslessGroup.of(3);
+  private final World world = group.world;
+
+  @BeforeEach
+  void start() {
+    world.writesInfoText = true;
+    group.start();
+  }
+
+  private Forecast.Outcome forecast() {
+    return WhatIf.of(world.supervisor(1).view(), PRIMARY, world.scheduler.now())
+        .orElseThrow()
+        .outcome();
+  }
+
+  private String status() {
+    Supervisor one = world.supervisor(1);
+    return StatusJson.of(
+        one.view(),
+        List.of(one.primary(PRIMARY)),
+        world.scheduler.now(),
+        new StatusJson.Surroundings("", 0, List.of()));
+  }
+
+  private Account leadersLastRecord() {
+    return world.supervisors().stream()
+        .flatMap(supervisor -> supervisor.accounts.stream())
+        .filter(account -> account.standing() == Account.Standing.LEADER)
+        .reduce((one, other) -> other.epoch() >= one.epoch() ? other : one)
+        .orElseThrow();
+  }
+
+  @Test
+  void withOneOfTwoReplicasDownNoFailoverIsPossible() {
+    assertThat(forecast()).isEqualTo(Forecast.Outcome.PROMOTION);
+    assertThat(status()).doesNotContain("too-few-servers");
+
+    group.server(3).kill();
+    world.run(3_000);
+
+    assertThat(forecast()).isEqualTo(Forecast.Outcome.UNSAFE);
+    assertThat(status()).contains("too-few-servers");
+  }
+
+  @Test
+  void theFirstViewIsNeitherAnAbortedFailoverNorAnOperatorsCommand() {
+    assertThat(leadersLastRecord())
+        .returns(Account.Outcome.KEPT, Account::outcome)
+        .returns(Account.Cause.NO_TERM, Account::cause);
+  }
+
+  @Test
+  void aFailoverWithAQuorumIsRecordedAsWithoutLoss() {
+    group.server(2).setPriority(1);
+    group.server(1).kill();
+    group.awaitMaster(group.server(2), 10_000);
+    world.run(5_000);
+
+    assertThat(leadersLastRecord().reason()).startsWith("no acknowledged write is lost");
+  }
+
+  @Test
+  void aForcedFailoverWithoutAQuorumIsRecordedAsUnsafe() {
+    group.server(1).kill();
+    group.server(3).kill();
+    world.run(5_000);
+
+    group.forceFailover();
+    group.awaitMaster(group.server(2), 10_000);
+    world.run(5_000);
+
+    assertThat(leadersLastRecord().reason()).contains("may be lost", "+failover-unsafe");
+  }
+}
