@@ -5,36 +5,39 @@ import io.sentinelha.core.engine.model.Link;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Comparator;
+import java.util.Optional;
 
 /**
- * Whose turn it is to stand for election. Candidates start some milliseconds apart, so that the
- * first has most votes before the third begins. Where many primaries are down, or votes were split,
- * a vote is given the time that it takes there.
+ * Orders the candidates of an election. All supervisors derive the same order from the master's
+ * name, and each waits one turn for every peer before it. A turn is long enough for that peer to
+ * save its own vote and ask for the others, so that the first election is rarely split.
  */
 final class ElectionStagger {
+  /** For a peer that will probably not become a candidate now. */
+  private static final long SHORT_TURN_MILLIS = 15;
 
-  private static final long TURN_MILLIS = 15;
-  private static final long TURN_AFTER_SPLIT_MILLIS = 40;
+  /** Covers a first election, in which the candidate still loads classes. */
+  private static final long TURN_MILLIS = 250;
+
   private static final long SAVES_IN_TURN = 3;
   private static final long RESTS_IN_TURN = 6;
   private static final long LONGEST_TURNS_MILLIS = 4_000;
 
   private ElectionStagger() {}
 
-  /**
-   * For how long others are let go first. Everybody knows whose turn it is, which is another one's
-   * for each primary. The next does not wait for long in a plain case: the first may find the
-   * primary down later, or not at all.
-   */
+  /** How long this supervisor leaves the election to the peers before it. */
   static long othersFirst(Context ctx, WatchedPrimary primary) {
     Comparator<String> order = order(primary.name);
-    long before =
+    long underLoad = Math.max(ctx.throttle.voteMillis(), RESTS_IN_TURN * primary.restMillis());
+    long shortTurn = Math.max(SHORT_TURN_MILLIS, underLoad);
+    long turn = Math.max(turnMillis(ctx, primary), underLoad);
+    long turns =
         primary.peerStates().stream()
-            .filter(o -> o.peer.isOurKind && mayStand(o))
-            .filter(o -> order.compare(o.peer.runId, ctx.myId) < 0)
-            .count();
-    long turn = Math.max(turnMillis(ctx, primary), RESTS_IN_TURN * primary.restMillis());
-    return Math.min(LONGEST_TURNS_MILLIS, before * turn);
+            .filter(peer -> peer.peer.isOurKind && mayStand(peer))
+            .filter(peer -> order.compare(peer.peer.runId, ctx.myId) < 0)
+            .mapToLong(peer -> isExpectedToStand(ctx, peer) ? turn : shortTurn)
+            .sum();
+    return Math.min(LONGEST_TURNS_MILLIS, turns);
   }
 
   /** A connection that is being made anew, as in a storm, does not mean that nobody is there. */
@@ -43,15 +46,21 @@ final class ElectionStagger {
     return link.isOpen() || (!peerState.isDown() && !link.isRefused());
   }
 
+  /** A peer that has voted for this supervisor waits for it, also if that attempt has failed. */
+  private static boolean isExpectedToStand(Context ctx, PeerState peer) {
+    WatchedPrimary primary = peer.primary();
+    boolean awaitsUs =
+        peer.votedFor().equals(Optional.of(ctx.myId))
+            && peer.votedIn().isAfter(primary.configEpoch);
+    boolean seesNeed = peer.saidDown() || !primary.isDown();
+    return primary.candidacy.splits() > 0 || (seesNeed && !awaitsUs && !peer.peer.abstains);
+  }
+
+  /** Doubles from the second split vote on. */
   private static long turnMillis(Context ctx, WatchedPrimary primary) {
-    long many = ctx.throttle.voteMillis();
-    int splits = primary.candidacy.splits();
-    if (splits == 0) {
-      return Math.max(TURN_MILLIS, many);
-    }
     long saves = SAVES_IN_TURN * ctx.durability.saveMillis();
-    long vote = Math.max(TURN_AFTER_SPLIT_MILLIS, Math.max(saves, many));
-    return vote << Math.min(splits - 1, 3);
+    long turn = Math.max(TURN_MILLIS, Math.max(saves, ctx.throttle.voteMillis()));
+    return turn << Math.min(Math.max(0, primary.candidacy.splits() - 1), 3);
   }
 
   private static Comparator<String> order(String primaryName) {

@@ -42,10 +42,10 @@ final class SimulationTest {
   @ParameterizedTest
   @CsvSource({
     "1, f088f60f022e99db",
-    "2, d64a0a6c14f95858",
+    "2, ed95d7fbb8c29021",
     "3, a24df15c4dbda3d7",
     "4, 88fede7e5d44fa91",
-    "5, 14ed3efc130e215e",
+    "5, d39e71545ff04907",
     "6, 6d044b71f2ccbb7c"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
