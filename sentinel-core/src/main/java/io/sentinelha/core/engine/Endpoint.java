@@ -3,6 +3,7 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a node listens.
@@ -35,6 +36,20 @@ public record Endpoint(String host, int port) {
   /** Whether a connection can be tried at all. */
   public boolean isReachable() {
     return port != 0;
+  }
+
+  /** Host names keep their spelling, but compare as in DNS. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Endpoint that
+        && port == that.port
+        && (host.equals(that.host)
+            || HostName.comparable(host).equals(HostName.comparable(that.host)));
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * HostName.comparable(host).hashCode() + port;
   }
 
   /** {@code ip:port}, or {@code [ip]:port} for IPv6: the name that a replica goes by. */

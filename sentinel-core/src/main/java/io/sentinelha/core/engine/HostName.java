@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine;
 
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -19,6 +20,12 @@ public final class HostName {
   public static Optional<String> canonical(String text) {
     Optional<String> address = IpLiteral.canonical(text);
     return address.isPresent() || !isName(text) ? address : Optional.of(text);
+  }
+
+  /** The form in which names are compared: DNS ignores case and the dot of the root. */
+  public static String comparable(String host) {
+    return (host.endsWith(".") ? host.substring(0, host.length() - 1) : host)
+        .toLowerCase(Locale.ROOT);
   }
 
   /** Whether it must be looked up. */

@@ -82,7 +82,8 @@ final class WeakSpots {
                   + " promotion-order offset"));
     }
     String host = primary.address().host();
-    if (!eligible.isEmpty() && eligible.stream().allMatch(r -> r.address().host().equals(host))) {
+    if (!eligible.isEmpty()
+        && eligible.stream().allMatch(r -> r.address().host().equalsIgnoreCase(host))) {
       found.add(
           Finding.advice(
               "one-host",

@@ -4,11 +4,14 @@ import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.HostName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +23,8 @@ public final class Names {
   /** Names can be made up by whoever may send hellos. */
   private static final int MOST = 10_000;
 
+  private static final Comparator<String> AS_IN_DNS = Comparator.comparing(HostName::comparable);
+
   /**
    * A name that was spoken of before it was looked up.
    *
@@ -30,14 +35,14 @@ public final class Names {
   /** What a name led to; for the archive. */
   record Lead(String name, String address) {}
 
-  private final Map<String, String> addresses;
+  private final Map<String, String> addresses = new TreeMap<>(AS_IN_DNS);
   private final Set<Wanted> wanted = new LinkedHashSet<>();
 
   /** Names that DNS knows no more. Their last addresses may be somebody else's by now. */
-  private final Set<String> gone = new LinkedHashSet<>();
+  private final Set<String> gone = new TreeSet<>(AS_IN_DNS);
 
   Names(Map<String, String> remembered) {
-    addresses = new LinkedHashMap<>(remembered);
+    addresses.putAll(remembered);
   }
 
   public boolean isEmpty() {

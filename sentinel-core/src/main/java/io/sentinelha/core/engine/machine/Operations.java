@@ -274,7 +274,7 @@ final class Operations {
   private void tellOfMove(String name, String from, String to) {
     for (WatchedPrimary primary : directory.primaries()) {
       Endpoint address = primary.address();
-      if (address.host().equals(name)) {
+      if (address.equals(new Endpoint(name, address.port()))) {
         Endpoint before = new Endpoint(from, address.port());
         Endpoint now = new Endpoint(to, address.port());
         ctx.announce(Notices.switched(primary, before, now));

@@ -15,6 +15,7 @@ import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that are known by host names, while others speak of them by address, and the reverse. */
@@ -112,6 +113,22 @@ final class HostNamesTest {
 
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+switch-master"));
     assertThat(subject.primary().configEpoch()).isEqualTo(new Epoch(1));
+  }
+
+  @Test
+  void aNameInAnotherSpellingIsTheSameNodeEvenIfDnsDoesNotAnswer() {
+    Subject subject = subject(true).alone();
+    leads(subject, PRIMARY, "10.0.0.1");
+    subject.pass(2_000);
+
+    subject.feed(new Event.HelloTold(hello("Redis-1.", 1)));
+
+    assertThat(subject.announced()).noneMatch(line -> line.startsWith("+switch-master"));
+    assertThat(subject.primary().configEpoch()).isEqualTo(new Epoch(1));
+    assertThat(subject.primary().address().host()).isEqualTo("redis-1");
+    assertThat(subject.ask(id -> new Event.IsDownAsked(id, "REDIS-1", 6379, 0, "*")))
+        .contains(new Reply.DownState(true, "*", 0));
+    assertThat(Set.of(PRIMARY)).contains(new Endpoint("REDIS-1.", 6379));
   }
 
   @Test
