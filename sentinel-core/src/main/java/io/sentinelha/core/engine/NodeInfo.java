@@ -30,6 +30,7 @@ import java.util.OptionalLong;
  * @param keepsMore whether a replica keeps its data because its primary came back without some of
  *     them; only the bundled server says so
  * @param isLoading whether it is reading its data from disk
+ * @param isSyncing whether a replica is receiving a full sync
  * @param isInCluster whether it is in cluster mode, where it cannot be told whom to follow; of a
  *     supervisor, whether it has a list of those who vote
  * @param isOurKind whether a supervisor says so, and not Redis Sentinel
@@ -59,6 +60,7 @@ public record NodeInfo(
     boolean isIncomplete,
     boolean keepsMore,
     boolean isLoading,
+    boolean isSyncing,
     boolean isInCluster,
     OptionalLong keys,
     boolean isOurKind,
@@ -95,6 +97,7 @@ public record NodeInfo(
         isIncomplete,
         keepsMore,
         isLoading,
+        isSyncing,
         isInCluster,
         keys,
         isOurKind,
@@ -126,6 +129,7 @@ public record NodeInfo(
     private boolean isIncomplete;
     private boolean keepsMore;
     private boolean isLoading;
+    private boolean isSyncing;
     private boolean isInCluster;
     private boolean isOurKind;
     private boolean abstains;
@@ -181,6 +185,7 @@ public record NodeInfo(
         case "master_host" -> primaryHost = Optional.of(value);
         case "master_port" -> primaryPort = smallNumber(value);
         case "master_link_status" -> linkUp = Optional.of(value.equals("up"));
+        case "master_sync_in_progress" -> isSyncing = value.equals("1");
         case "slave_priority" -> priority = smallNumber(value);
         case "slave_repl_offset" -> replicaOffset = number(value);
         case "replica_announced" -> announced = Optional.of(!value.equals("0"));
@@ -285,6 +290,7 @@ public record NodeInfo(
           isIncomplete,
           keepsMore,
           isLoading,
+          isSyncing,
           isInCluster,
           keys,
           isOurKind,

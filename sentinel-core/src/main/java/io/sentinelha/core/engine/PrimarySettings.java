@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param failoverCooldownMillis how long after a failover none begins by itself; 0 (the default)
  *     for no such rule
  * @param writeSafety what is done beyond that for acknowledged writes
+ * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
  */
 public record PrimarySettings(
     int quorum,
@@ -44,11 +45,13 @@ public record PrimarySettings(
     boolean offsetFirst,
     boolean failsOverAtOnce,
     long failoverCooldownMillis,
-    WriteSafety writeSafety) {
+    WriteSafety writeSafety,
+    long priorityMaxLagMillis) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
   public static final int DEFAULT_PARALLEL_SYNCS = 1;
+  public static final long DEFAULT_PRIORITY_MAX_LAG_MILLIS = 5_000;
 
   /** Replicas speak once a second, and servers count in whole seconds. */
   private static final Guard STANDARD_GUARD = new Guard(1, 3);
@@ -64,7 +67,44 @@ public record PrimarySettings(
     requireAtLeast(0, rebootDownAfterMillis, "master-reboot-down-after-period");
     requireAtLeast(0, refusedDownAfterMillis, "connection-refused-down-after-milliseconds");
     requireAtLeast(0, failoverCooldownMillis, "failover-cooldown");
+    requireAtLeast(0, priorityMaxLagMillis, "priority-max-lag");
     renamedCommands = Map.copyOf(renamedCommands);
+  }
+
+  /** The released constructor: later settings have their defaults. */
+  public PrimarySettings(
+      int quorum,
+      long downAfterMillis,
+      long failoverTimeoutMillis,
+      int parallelSyncs,
+      Credentials auth,
+      Map<String, String> renamedCommands,
+      long rebootDownAfterMillis,
+      long refusedDownAfterMillis,
+      Guard guard,
+      Optional<String> notificationScript,
+      Optional<String> reconfigScript,
+      boolean offsetFirst,
+      boolean failsOverAtOnce,
+      long failoverCooldownMillis,
+      WriteSafety writeSafety) {
+    this(
+        quorum,
+        downAfterMillis,
+        failoverTimeoutMillis,
+        parallelSyncs,
+        auth,
+        renamedCommands,
+        rebootDownAfterMillis,
+        refusedDownAfterMillis,
+        guard,
+        notificationScript,
+        reconfigScript,
+        offsetFirst,
+        failsOverAtOnce,
+        failoverCooldownMillis,
+        writeSafety,
+        DEFAULT_PRIORITY_MAX_LAG_MILLIS);
   }
 
   /** The defaults of Redis Sentinel. */
@@ -155,6 +195,10 @@ public record PrimarySettings(
     return copy(c -> c.offsetFirst = value);
   }
 
+  public PrimarySettings withPriorityMaxLagMillis(long value) {
+    return copy(c -> c.priorityMaxLagMillis = value);
+  }
+
   public PrimarySettings withFailsOverAtOnce(boolean value) {
     return copy(c -> c.failsOverAtOnce = value);
   }
@@ -204,6 +248,7 @@ public record PrimarySettings(
     private boolean failsOverAtOnce;
     private long failoverCooldownMillis;
     private WriteSafety writeSafety;
+    private long priorityMaxLagMillis;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -221,6 +266,7 @@ public record PrimarySettings(
       failsOverAtOnce = from.failsOverAtOnce;
       failoverCooldownMillis = from.failoverCooldownMillis;
       writeSafety = from.writeSafety;
+      priorityMaxLagMillis = from.priorityMaxLagMillis;
     }
 
     private PrimarySettings freeze() {
@@ -239,7 +285,8 @@ public record PrimarySettings(
           offsetFirst,
           failsOverAtOnce,
           failoverCooldownMillis,
-          writeSafety);
+          writeSafety,
+          priorityMaxLagMillis);
     }
   }
 }

@@ -90,6 +90,7 @@ public final class SettingOptions {
       case "min-replicas-max-lag" ->
           s.withGuard(new Guard(s.guard().minReplicas(), smallNumber(name, value, 1)));
       case "promotion-order" -> s.withOffsetFirst(isFirst(name, value, "offset", "priority"));
+      case "priority-max-lag" -> s.withPriorityMaxLagMillis(number(name, value, 0));
       case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
       case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
       case "write-safety" ->

@@ -73,6 +73,7 @@ public record SupervisorView(
    * @param restraint why no failover begins by itself, if none may
    * @param lastLoss what the last failover cost, or a restart without one
    * @param outage what was seen since it was found down; empty while it is not
+   * @param eligibility of each replica, by its address
    */
   public record PrimaryView(
       String name,
@@ -89,7 +90,49 @@ public record SupervisorView(
       List<PeerView> peers,
       Optional<Restraint> restraint,
       Optional<Account.Loss> lastLoss,
-      List<Account.Moment> outage) {
+      List<Account.Moment> outage,
+      Map<Endpoint, Eligibility> eligibility) {
+
+    /** The released constructor. */
+    public PrimaryView(
+        String name,
+        Endpoint address,
+        NodeView node,
+        Epoch configEpoch,
+        PrimarySettings settings,
+        long objectivelyDownSince,
+        String failover,
+        boolean forced,
+        boolean guardUnsatisfied,
+        int promotable,
+        List<NodeView> replicas,
+        List<PeerView> peers,
+        Optional<Restraint> restraint,
+        Optional<Account.Loss> lastLoss,
+        List<Account.Moment> outage) {
+      this(
+          name,
+          address,
+          node,
+          configEpoch,
+          settings,
+          objectivelyDownSince,
+          failover,
+          forced,
+          guardUnsatisfied,
+          promotable,
+          replicas,
+          peers,
+          restraint,
+          lastLoss,
+          outage,
+          Map.of());
+    }
+
+    /** Whether a replica could replace the master. */
+    public Eligibility eligibilityOf(NodeView replica) {
+      return eligibility.getOrDefault(replica.address(), Eligibility.ELIGIBLE);
+    }
 
     /** Whether this supervisor is failing it over. */
     public boolean isFailingOver() {

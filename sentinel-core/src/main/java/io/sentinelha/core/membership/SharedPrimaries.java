@@ -54,6 +54,7 @@ final class SharedPrimaries {
         s.guard().maxLagSeconds(),
         none.guard().maxLagSeconds());
     put(texts, name, "promotion-order", s.offsetFirst() ? "offset" : "");
+    put(texts, name, "priority-max-lag", s.priorityMaxLagMillis(), none.priorityMaxLagMillis());
     put(
         texts,
         name,

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What is wrong with one primary's group at this moment. */
 final class Faults {
@@ -23,6 +24,8 @@ final class Faults {
 
   /** A failover that works takes a fraction of this. */
   private static final long OVERDUE_MILLIS = 5_000;
+
+  private static final int MOST_LISTED = 5;
 
   private static final String AWAITS = "master_awaits_replicas:";
 
@@ -159,11 +162,21 @@ final class Faults {
                   "add a replica; supervisors learn of it from the master")
               : Finding.critical(
                   "no-replica",
-                  "no replica is fit",
-                  "mend a replica; 'sentinel what-if' says why each is unfit"));
+                  "no replica is fit" + exclusions(),
+                  "repair a replica; 'sentinel what-if "
+                      + primary.name()
+                      + "' lists each with its reason"));
     }
     return LosslessFindings.obstacle(primary)
         .or(() -> primary.restraint().filter(r -> r.until() > now).map(this::heldBack));
+  }
+
+  private String exclusions() {
+    return primary.replicas().stream()
+        .limit(MOST_LISTED)
+        .flatMap(
+            r -> primary.eligibilityOf(r).exclusion().map(why -> r.address() + ": " + why).stream())
+        .collect(Collectors.joining("; ", " (", ")"));
   }
 
   private Finding heldBack(Restraint restraint) {
@@ -251,7 +264,14 @@ final class Faults {
       found.add(
           Finding.warning(
                   "replica-unlinked",
-                  "replica " + at + " does not replicate from the master",
+                  "replica "
+                      + at
+                      + " does not replicate from the master"
+                      + primary
+                          .eligibilityOf(replica)
+                          .exclusion()
+                          .map(why -> ", and cannot be promoted: " + why)
+                          .orElse(""),
                   "unless it is copying the data, see its log: masterauth, network, output buffer limit")
               .about(at)
               .from(since));

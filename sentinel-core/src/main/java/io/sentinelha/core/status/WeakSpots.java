@@ -76,7 +76,7 @@ final class WeakSpots {
       found.add(
           Finding.advice(
               "priorities-differ",
-              "priorities differ: the preferred replica is promoted even if another has more writes",
+              "priorities differ: within priority-max-lag, the preferred replica is promoted even if another has more writes",
               "if writes matter more: sentinel set --all "
                   + primary.name()
                   + " promotion-order offset"));

@@ -1,13 +1,16 @@
 package io.sentinelha.core.whatif;
 
 import io.sentinelha.core.engine.Effect;
+import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
@@ -59,9 +62,30 @@ final class NodeActor implements Actor {
     this.end = end;
   }
 
-  /** The primary that dies. */
-  static NodeActor dead(NodeView node, Endpoint address) {
-    return new NodeActor(false, false, lastInfo(node), 0, address, 0, Event.Cause.REFUSED);
+  /** The master that dies. */
+  static NodeActor dead(PrimaryView primary) {
+    NodeView node = primary.node();
+    NodeActor actor =
+        new NodeActor(
+            false, false, lastInfo(node, false), 0, node.address(), 0, Event.Cause.REFUSED);
+    // An earlier offset, which only the current replicas have reached, stands in for the offset
+    // log.
+    actor.earlier =
+        node.history()
+            .map(
+                own ->
+                    new History(
+                        own.id(), own.previousId(), currentFrom(primary, own), own.forkedAt()))
+            .map(then -> infoOf(node, node.follows(), false, Optional.of(then), false));
+    return actor;
+  }
+
+  private static long currentFrom(PrimaryView primary, History master) {
+    return primary.replicas().stream()
+        .filter(r -> !r.isDown() && !primary.eligibilityOf(r).isLagging())
+        .filter(r -> r.history().map(History::id).equals(Optional.of(master.id())))
+        .mapToLong(NodeView::offset)
+        .reduce(master.offset(), Math::min);
   }
 
   /**
@@ -72,6 +96,7 @@ final class NodeActor implements Actor {
    */
   static NodeActor asSeen(
       NodeView node,
+      Eligibility eligibility,
       Endpoint dead,
       Furthest furthest,
       PrimarySettings settings,
@@ -82,20 +107,32 @@ final class NodeActor implements Actor {
     boolean reports = node.infoAt() >= 0 && age <= REPORTS_EXPECTED_WITHIN * infoPeriod;
     NodeActor actor =
         new NodeActor(
-            alive, reports, lastInfo(node), age, dead, furthest.of(node), Event.Cause.UNREACHABLE);
+            alive,
+            reports,
+            lastInfo(node, eligibility.inFullSync()),
+            age,
+            dead,
+            eligibility.isLagging() ? node.offset() : furthest.of(node),
+            Event.Cause.UNREACHABLE);
     if (reports && node.hasFollowed() && !node.replicationUp()) {
-      actor.earlier = Optional.of(infoOf(node, Optional.of(dead), true));
+      actor.earlier = Optional.of(infoOf(node, Optional.of(dead), true, node.history(), false));
     }
     return actor;
   }
 
-  private static Optional<NodeInfo> lastInfo(NodeView node) {
+  private static Optional<NodeInfo> lastInfo(NodeView node, boolean inFullSync) {
     return node.infoAt() < 0
         ? Optional.empty()
-        : Optional.of(infoOf(node, node.follows(), node.replicationUp()));
+        : Optional.of(
+            infoOf(node, node.follows(), node.replicationUp(), node.history(), inFullSync));
   }
 
-  private static NodeInfo infoOf(NodeView node, Optional<Endpoint> follows, boolean isLinked) {
+  private static NodeInfo infoOf(
+      NodeView node,
+      Optional<Endpoint> follows,
+      boolean isLinked,
+      Optional<History> history,
+      boolean inFullSync) {
     return new NodeInfo(
         Optional.of(node.runId()),
         Optional.of(node.reportedRole()),
@@ -107,12 +144,13 @@ final class NodeActor implements Actor {
         OptionalLong.of(node.offset()),
         Optional.of(node.announced()),
         false, // What is rehearsed is the primary's death, not its return.
-        node.history(),
+        history,
         OptionalInt.empty(),
         "",
         node.isIncomplete(),
         false,
         node.isLoading(),
+        inFullSync,
         node.isInCluster(),
         node.keys(),
         false,
@@ -139,7 +177,7 @@ final class NodeActor implements Actor {
 
   /**
    * A report from when it still followed, for one that has lost its link. After a start from a file
-   * that names no history, nothing else says whose data it has.
+   * that names no history, nothing else says whose data it has. For the master, see {@link #dead}.
    */
   Optional<NodeInfo> earlierReport() {
     return earlier;
@@ -239,6 +277,7 @@ final class NodeActor implements Actor {
         info.isIncomplete(),
         info.keepsMore(),
         info.isLoading(),
+        info.isSyncing(),
         info.isInCluster(),
         info.keys(),
         false,

@@ -25,6 +25,7 @@ import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One run of a second engine through the death of its primary. Its time begins with the death. All
@@ -117,10 +118,17 @@ final class Rehearsal {
     long infoPeriod = view.periods().getOrDefault(Period.INFO_PERIOD.wireName(), 10_000L);
     Endpoint dead = primary.node().address();
     Furthest furthest = Furthest.among(primary);
-    nodes.put(dead, NodeActor.dead(primary.node(), dead));
+    nodes.put(dead, NodeActor.dead(primary));
     for (NodeView replica : primary.replicas()) {
       NodeActor actor =
-          NodeActor.asSeen(replica, dead, furthest, primary.settings(), infoPeriod, liveNow);
+          NodeActor.asSeen(
+              replica,
+              primary.eligibilityOf(replica),
+              dead,
+              furthest,
+              primary.settings(),
+              infoPeriod,
+              liveNow);
       nodes.put(replica.address(), actor);
     }
     primary
@@ -264,8 +272,8 @@ final class Rehearsal {
   private void lastWords(Effect.Open order, Actor actor) {
     if (actor instanceof NodeActor node) {
       plan(0, new Event.ChannelOpened(order.link(), order.kind(), order.attempt(), ""));
-      node.lastReport()
-          .ifPresent(
+      Stream.concat(node.earlierReport().stream(), node.lastReport().stream())
+          .forEach(
               info ->
                   plan(
                       0, new Event.InfoAnswered(order.link(), order.attempt(), Optional.of(info))));

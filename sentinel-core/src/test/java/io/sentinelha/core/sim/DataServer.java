@@ -116,7 +116,7 @@ public final class DataServer extends Host {
   /** Makes this server hold data that has nothing to do with its primary's, never synchronised. */
   public void makeForeign() {
     replication.forget();
-    data = Dataset.empty(world.newId(), 1_000_000);
+    data = Dataset.foreign(world.newId());
     follows = Optional.of(new Endpoint("10.9.9.9", 1));
   }
 
@@ -173,7 +173,7 @@ public final class DataServer extends Host {
       case DATA -> {}
       case OLD -> data = file.copy();
       case EMPTY -> data = Dataset.empty(world.newId(), 0);
-      case FOREIGN -> data = Dataset.empty(world.newId(), 1_000_000);
+      case FOREIGN -> data = Dataset.foreign(world.newId());
     }
     if (with == Start.DATA || with == Start.OLD) {
       participant.restart(with == Start.DATA); // An old file is what a reboot leaves.
@@ -495,6 +495,7 @@ public final class DataServer extends Host {
         false,
         replica && replication.refusesMaster(),
         isLoading(),
+        replica && replication.isLoading(),
         false,
         OptionalLong.of(data.writes()),
         false,

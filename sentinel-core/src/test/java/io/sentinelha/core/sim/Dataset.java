@@ -31,6 +31,11 @@ public final class Dataset {
     return new Dataset(stream, origin, new int[16], 0);
   }
 
+  /** Something, but no write of this group. */
+  static Dataset foreign(String stream) {
+    return new Dataset(stream, 1_000_000, new int[16], 1);
+  }
+
   Dataset copy() {
     Dataset copy = new Dataset(stream, origin, Arrays.copyOf(entries, Math.max(16, size)), size);
     copy.previous = previous;

@@ -193,7 +193,7 @@ final class WhatIfTest {
     assertThat(reasons.get(world.data(4).address)).startsWith("priority 200, the chosen one");
     assertThat(reasons.get(world.data(5).address)).startsWith("subjectively down");
     assertThat(reasons.get(world.data(6).address)).startsWith("never synchronised");
-    assertThat(reasons.get(world.data(7).address)).startsWith("offset ");
+    assertThat(reasons.get(world.data(7).address)).startsWith("not within priority-max-lag");
     assertThat(forecast.replicas().stream().filter(r -> r.judgement() == Judgement.CHOSEN))
         .hasSize(1);
     assertThat(forecast.promoted()).isPresent();

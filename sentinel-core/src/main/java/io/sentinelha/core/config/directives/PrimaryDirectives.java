@@ -133,6 +133,16 @@ public final class PrimaryDirectives {
                   draft.settings =
                       draft.settings.withOffsetFirst(isFirst(args.value(0), "offset", "priority")),
               primary -> primary.settings().offsetFirst() ? "offset" : ""),
+          setting(
+              Directive.primary(
+                      "priority-max-lag",
+                      "<ms>",
+                      "5000",
+                      "how far a replica may be behind the master for its priority to count")
+                  .own(),
+              (draft, args) ->
+                  draft.settings = draft.settings.withPriorityMaxLagMillis(args.millis(0, 0)),
+              settings -> settings.priorityMaxLagMillis()),
           text(
               Directive.primary(
                       "failover-pauses-writes",

@@ -93,6 +93,7 @@ public final class Normal {
         .withFailoverTimeoutMillis(readable(settings.failoverTimeoutMillis()))
         .withRebootDownAfterMillis(readable(settings.rebootDownAfterMillis()))
         .withRefusedDownAfterMillis(readable(settings.refusedDownAfterMillis()))
+        .withPriorityMaxLagMillis(readable(settings.priorityMaxLagMillis()))
         .withFailoverCooldownMillis(readable(settings.failoverCooldownMillis()))
         .withRenamedCommands(renamed);
   }

@@ -29,7 +29,8 @@ final class DemotedPrimary {
                             .map(History::id)
                             .equals(node.info().history().map(History::id))
                         && r.info().offset() > node.info().offset())
-            .anyMatch(r -> ReplicaSelection.isFit(r, Situation.of(ctx, primary)));
+            .anyMatch(
+                r -> ReplicaSelection.isEligible(NodeReport.of(r), Situation.of(ctx, primary)));
   }
 
   static boolean livesAsReplica(Context ctx, WatchedPrimary primary) {
@@ -64,7 +65,7 @@ final class DemotedPrimary {
         && node.info()
             .follows()
             .flatMap(node.primary::replica)
-            .filter(r -> r.role().reported() == Role.REPLICA && ReplicaSelection.wasNeverSynced(r))
+            .filter(r -> r.role().reported() == Role.REPLICA && r.info().wasNeverSynced())
             .flatMap(r -> r.info().follows())
             .equals(Optional.of(node.address));
   }

@@ -5,7 +5,6 @@ import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
@@ -50,7 +49,7 @@ final class LastPrimary {
     SelectionContext selection = Situation.of(ctx, primary);
     OptionalLong firstBack =
         primary.replicas().stream()
-            .filter(replica -> ReplicaSelection.isFit(replica, selection))
+            .filter(replica -> ReplicaSelection.isEligible(NodeReport.of(replica), selection))
             .mapToLong(replica -> replica.health().upSince())
             .min();
     long patience = Math.min(LONGEST_MILLIS, primary.settings.failoverTimeoutMillis());
@@ -73,7 +72,7 @@ final class LastPrimary {
   /** Whether a replica has been restarted and has not met the primary since. */
   private static boolean wasStartedWithoutIt(DataNode replica) {
     if (replica.role().reported() == Role.REPLICA) {
-      return ReplicaSelection.wasNeverSynced(replica);
+      return replica.info().wasNeverSynced();
     }
     // One that was promoted while it ran goes on from the primary's writes.
     DataNode gone = replica.primary.node();

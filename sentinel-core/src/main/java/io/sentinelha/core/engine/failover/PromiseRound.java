@@ -182,26 +182,28 @@ public final class PromiseRound {
 
   /** The servers that may become master, the preferred one first. */
   private List<DataNode> candidates() {
-    ReplicaSelection.SelectionContext context = Situation.of(ctx, primary);
+    SelectionContext context = Situation.of(ctx, primary);
     boolean onlyMaster = keepsMaster() && FailoverInhibitors.of(ctx, primary).isPresent();
     boolean isPlanned = stage.wanted().filter(node -> node != primary.node()).isPresent();
     List<DataNode> promised = servers.stream().filter(this::hasPromised).toList();
     primary.observer.judged(
-        Verdicts.of(promised.stream().filter(n -> n != primary.node()).toList(), context));
+        ReplicaSelection.verdicts(
+            promised.stream().filter(n -> n != primary.node()).map(NodeReport::of).toList(),
+            context));
     return promised.stream()
         .filter(this::isEligible)
         .filter(
             node ->
                 node == primary.node()
                     ? isUsableMaster()
-                    : !onlyMaster && ReplicaSelection.isFit(node, context))
+                    : !onlyMaster && ReplicaSelection.isEligible(NodeReport.of(node), context))
         .filter(node -> !isPlanned || isWanted(node) || node == primary.node())
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
                 .thenComparing(node -> isSwitch() && node == primary.node())
                 .thenComparing(
                     node -> node.role().reported() != Role.PRIMARY) // It keeps its clients.
-                .thenComparing(ReplicaSelection.order(context)))
+                .thenComparing(NodeReport::of, ReplicaSelection.order(context)))
         .toList();
   }
 

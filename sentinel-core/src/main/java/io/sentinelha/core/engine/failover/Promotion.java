@@ -2,16 +2,13 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
-import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Request;
-import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.failover.ServerViews.Mode;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
@@ -106,77 +103,9 @@ public final class Promotion {
     }
     if (ServerViews.mode(primary) != Mode.NONE) {
       askForPromises(ctx, primary, selecting, Optional.empty());
-      return;
+    } else {
+      StockPromotion.select(ctx, primary, selecting, deadline);
     }
-    boolean mayRestore =
-        !selecting.forced()
-            && primary.candidacy.isFirstAttempt()
-            && !DemotedPrimary.isOutdone(ctx, primary);
-    if (mayRestore
-        && DemotedPrimary.followsNobody(primary, primary.node())
-        && DemotedPrimary.livesAsReplica(ctx, primary)) {
-      restore(ctx, primary, "the master still has its data, and is told to be one again");
-      return;
-    }
-    SelectionContext selection = Situation.of(ctx, primary);
-    if (SelectionDelay.isWorthwhile(primary, selecting, selection, deadline)) {
-      return;
-    }
-    Optional<Restraint> awaited = LastPrimary.awaitedByLeader(ctx, primary);
-    if (!selecting.forced() && awaited.isPresent()) { // The first one came back just now.
-      abort(ctx, primary, "-failover-abort-no-good-slave", awaited.get().reason());
-      return;
-    }
-    ReplicaSelection.Choice choice =
-        ReplicaSelection.choose(List.copyOf(primary.replicas()), selection);
-    if (!selecting.forced()
-        && choice.best().isPresent()
-        && SelectionDelay.othersMayHaveMore(
-            ctx, primary, choice.best().get(), selecting, deadline)) {
-      return;
-    }
-    primary.observer.judged(choice.verdicts());
-    Optional<String> risk = choice.best().flatMap(best -> riskAmongStockServers(primary, best));
-    if (risk.isPresent() && !selecting.forced()) {
-      abortAsUnsafe(ctx, primary, risk.get());
-      return;
-    }
-    if (risk.isPresent()) {
-      warnUnsafe(
-          ctx, choice.best().orElseThrow(), replicasUp(primary).size(), replicasNeeded(primary));
-    }
-    promote(ctx, primary, selecting, choice.best());
-  }
-
-  /** What lossless can do without promises: it protects the writes that clients WAIT for. */
-  private static Optional<String> riskAmongStockServers(WatchedPrimary primary, DataNode best) {
-    if (!primary.settings.isLossless()) {
-      return Optional.empty();
-    }
-    List<DataNode> up = replicasUp(primary);
-    int needed = replicasNeeded(primary);
-    if (up.size() < needed) {
-      return Optional.of(
-          "acknowledged writes may be missing: "
-              + up.size()
-              + " replicas answer, "
-              + needed
-              + " are needed");
-    }
-    Optional<String> history = best.info().history().map(History::id);
-    return up.stream()
-        .filter(r -> r.info().history().map(History::id).equals(history))
-        .filter(r -> r.info().offset() > best.info().offset())
-        .findFirst()
-        .map(r -> r.address + " cannot be promoted, and has writes that the others lack");
-  }
-
-  private static List<DataNode> replicasUp(WatchedPrimary primary) {
-    return primary.replicas().stream().filter(r -> !r.isDown() && r.link.isOpen()).toList();
-  }
-
-  private static int replicasNeeded(WatchedPrimary primary) {
-    return primary.replicas().size() - primary.settings.enforcedGuard().syncReplicas() + 1;
   }
 
   static void abortAsUnsafe(Context ctx, WatchedPrimary primary, String why) {
@@ -191,7 +120,7 @@ public final class Promotion {
     ctx.announce(Notices.node(Level.WARNING, "+failover-unsafe", chosen.primary, chosen, figures));
   }
 
-  private static void promote(
+  static void promote(
       Context ctx, WatchedPrimary primary, Selecting selecting, Optional<DataNode> best) {
     if (best.isEmpty()) {
       giveUp(ctx, primary);
@@ -224,18 +153,10 @@ public final class Promotion {
   static boolean isPossible(Context ctx, WatchedPrimary primary) {
     if (ServerViews.mode(primary) != Mode.NONE) {
       return ServerViews.hasQuorum(primary)
-          && (hasFitReplica(ctx, primary) || DemotedPrimary.livesAsReplica(ctx, primary));
+          && (Situation.bestReplica(ctx, primary).isPresent()
+              || DemotedPrimary.livesAsReplica(ctx, primary));
     }
-    return (DemotedPrimary.livesAsReplica(ctx, primary) && !DemotedPrimary.belongsToOthers(primary))
-        || (!DemotedPrimary.isNamedByMistake(ctx, primary)
-            && ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
-                .filter(best -> riskAmongStockServers(primary, best).isEmpty())
-                .isPresent());
-  }
-
-  private static boolean hasFitReplica(Context ctx, WatchedPrimary primary) {
-    return ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
-        .isPresent();
+    return StockPromotion.isPossible(ctx, primary);
   }
 
   /**
@@ -258,7 +179,7 @@ public final class Promotion {
     primary.candidacy.lackedReplica(ctx.now);
   }
 
-  private static void restore(Context ctx, WatchedPrimary primary, String why) {
+  static void restore(Context ctx, WatchedPrimary primary, String why) {
     abort(ctx, primary, "-failover-abort-no-good-slave", why);
     ctx.announce(Notices.primary(Level.WARNING, "+restore-master", primary));
     sendPromotion(ctx, primary, primary.node(), false);
@@ -343,7 +264,7 @@ public final class Promotion {
   /** It has refused both forms of the order, so waiting is of no use if there is another one. */
   private static void tryAnother(Context ctx, WatchedPrimary primary, DataNode refusing) {
     refusing.refusedPromotion();
-    if (ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary))
+    if (Situation.bestReplica(ctx, primary)
         .filter(next -> !next.task().refusedPromotion())
         .isPresent()) {
       abort(

@@ -1,387 +1,278 @@
 package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.Account.Verdict;
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.History;
-import io.sentinelha.core.engine.History.Kinship;
-import io.sentinelha.core.engine.LinkView;
-import io.sentinelha.core.engine.Role;
-import io.sentinelha.core.engine.model.DataNode;
+import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /**
- * Chooses the replica to promote. A replica must be reachable and lately heard; among those, one
- * that certainly holds this primary's data goes before one that may not, then the operator's
- * priority decides (lower first), then who holds more, then the smaller run id; the operator may
- * want these two the other way round.
+ * Chooses the replica to promote, as a pure function of a {@link SelectionContext}. The failover,
+ * what-if and status all take their verdicts and reasons from the table below.
  *
- * <p>Offsets say who holds more only within one stream of writes, which is why the lineage is
- * looked at first. A replica that was never synchronised and is of another lineage holds nothing of
- * this primary: promoting it would make everybody else throw their data away, so it is never
- * chosen. One that came back with older data may take over only from a primary that has nothing
- * newer to come back with: whose process is gone, or that has been silent for long.
- *
- * @see "Redis Sentinel's rules: sentinelSelectSlave; the lineage is this engine's addition"
+ * @see "Redis Sentinel's rules: sentinelSelectSlave; those about the data are additions"
  */
 public final class ReplicaSelection {
 
-  private static final long RECENT_PINGS = 5;
-  private static final long RECENT_INFOS = 3;
-  private static final long PATIENCES_WITHOUT_LINK = 10;
+  /** Makes a replica ineligible. */
+  record Exclusion(
+      String text,
+      BiPredicate<NodeReport, SelectionContext> applies,
+      BiFunction<NodeReport, SelectionContext, String> figures) {}
 
-  /** A silent primary is taken for one that hangs, and still has its data, for so long. */
-  private static final long PATIENCES_WITH_A_SILENT_PRIMARY = 10;
+  /** Orders eligible replicas by a key, the smaller first. */
+  private record Preference<K extends Comparable<K>>(
+      BiFunction<NodeReport, SelectionContext, K> key, Reason reason) {
 
-  /** Why a replica cannot be promoted. */
-  enum Exclusion {
-    DOWN("subjectively down"),
-    DISCONNECTED("no connection to it"),
-    SILENT("no valid answer lately"),
-    PRIORITY_ZERO("priority 0: never to be promoted"),
-    LOADING("reading its data from disk"),
-    IN_CLUSTER("in cluster mode, where no server can be told whom to follow"),
-    ALIAS("its address leads to the master itself"),
-    NO_MEMBER("not yet in the replica set"),
-    INFO_TOO_OLD("its last report is too old"),
-    LINK_DOWN_TOO_LONG("without its master for too long"),
-    FOREIGN_DATA("never synchronised, and its data is not this master's"),
-    NO_DATA("came back without data, and the master had some"),
-    OLDER_DATA("came back with older data, and the master may still have its own");
-
-    private final String text;
-
-    Exclusion(String text) {
-      this.text = text;
-    }
-
-    String text() {
-      return text;
+    int compare(NodeReport a, NodeReport b, SelectionContext c) {
+      return key.apply(a, c).compareTo(key.apply(b, c));
     }
   }
 
+  /** Why a replica comes after the best one. */
+  private interface Reason {
+    String of(NodeReport replica, NodeReport best, SelectionContext c);
+  }
+
+  /** The table, part one: the first exclusion that applies is the reason. */
+  static final List<Exclusion> EXCLUSIONS =
+      List.of(
+          new Exclusion(
+              "subjectively down",
+              (r, c) -> r.isDown(),
+              (r, c) -> ", for " + (c.now() - r.health().downSince()) + " ms"),
+          new Exclusion(
+              "no connection to it",
+              (r, c) -> !r.link().connected(),
+              (r, c) -> ", last valid answer " + ago(r.link().lastValidReply(), c)),
+          new Exclusion(
+              "no valid answer lately",
+              (r, c) -> silence(r, c) > c.longestSilence(),
+              (r, c) -> ": " + silence(r, c) + " ms, " + c.longestSilence() + " allowed"),
+          exclusion("priority 0: never to be promoted", (r, c) -> r.info().priority() == 0),
+          exclusion("reading its data from disk", (r, c) -> r.info().isLoading()),
+          exclusion("its address leads to the master itself", (r, c) -> r.isAlias()),
+          exclusion(
+              "in cluster mode, where no server can be told whom to follow",
+              (r, c) -> r.info().isInCluster()),
+          new Exclusion(
+              "its last report is too old",
+              (r, c) -> Times.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),
+              (r, c) ->
+                  ": " + ago(r.info().receivedAt(), c) + ", " + c.oldestInfo() + " ms allowed"),
+          exclusion(
+              "not yet in the replica set",
+              (r, c) ->
+                  !c.members().isEmpty()
+                      && !c.members().contains(r.info().report().map(Report::id).orElse(""))),
+          byData(
+              "without its master for too long",
+              (r, c) -> r.info().linkDownMillis() > c.longestWithoutLink(),
+              (r, c) ->
+                  ": "
+                      + r.info().linkDownMillis() / 1_000
+                      + " s, "
+                      + c.longestWithoutLink() / 1_000
+                      + " s allowed"),
+          byData(
+              "never synchronised, and its data is not this master's",
+              ReplicaData::isForeign,
+              (r, c) ->
+                  ": it has stream "
+                      + brief(r.stream().orElse(""))
+                      + ", the master's is "
+                      + brief(c.lineage().map(History::id).orElse(""))),
+          byData(
+              "empty: promoting it would erase the master's data",
+              ReplicaData::isWronglyEmpty,
+              (r, c) -> ""),
+          byData(
+              "its full sync is unfinished, and the master may return with newer data",
+              ReplicaData::awaitsFullSync,
+              (r, c) ->
+                  ": eligible once the master has been down for "
+                      + c.masterAwaitedMillis() / 1_000
+                      + " s"),
+          byData(
+              "came back with older data, and the master may still have its own",
+              ReplicaData::isOlder,
+              (r, c) ->
+                  ": offset "
+                      + r.offset()
+                      + "; the master had "
+                      + c.masterOffset()
+                      + " and has been silent for "
+                      + c.masterDownMillis()
+                      + " ms"));
+
   /**
-   * What the choice depends on, besides the replicas.
-   *
-   * @param primaryDown whether the primary is subjectively down
-   * @param primaryDownMillis for how long; 0 when it is not
-   * @param lineage the primary's data as last seen; empty when it was never seen
-   * @param primaryHadKeys whether it held anything then
-   * @param primaryGone whether its process is known to have ended
-   * @param otherwise how far the replica is that would be chosen if none had been restarted lately;
-   *     {@link Long#MAX_VALUE} for none
-   * @param continued the histories that some replica's own goes on from: who still stands in one of
-   *     them has missed what came after
-   * @param offsetFirst whether who has more goes before who has the smaller priority
-   * @param byRank whether the servers' ranks take the place of their lineage
-   * @param members the ids in the replica set; empty if there is none
+   * The table, part two: the first preference that tells two replicas apart decides. Offsets
+   * compare only within one replication history, so the certainty of the data comes before them.
    */
-  public record SelectionContext(
-      long now,
-      boolean primaryDown,
-      long primaryDownMillis,
-      long downAfterMillis,
-      long pingPeriod,
-      long infoPeriod,
-      Optional<History> lineage,
-      boolean primaryHadKeys,
-      boolean primaryGone,
-      long otherwise,
-      Set<String> continued,
-      boolean offsetFirst,
-      boolean byRank,
-      Set<String> members) {
+  private static final List<Preference<?>> PREFERENCES =
+      List.of(
+          new Preference<>(
+              (r, c) -> new HigherFirst(c.byRank() ? r.rank() : Rank.NONE),
+              (r, best, c) -> "rank " + r.rank() + ", the chosen one has " + best.rank()),
+          new Preference<>(
+              ReplicaData::certainty,
+              (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
+          new Preference<>(
+              (r, c) -> r.refusedPromotion(), (r, best, c) -> "it has refused to be promoted"),
+          // What the operator prefers comes after this row, and so counts among current replicas.
+          new Preference<>(
+              (r, c) ->
+                  c.offsetFirst() || ReplicaData.isLagging(r, c) ? -r.offset() : Long.MIN_VALUE,
+              (r, best, c) ->
+                  (c.offsetFirst() ? "" : "not within priority-max-lag: ") + offsets(r, best)),
+          new Preference<>(
+              (r, c) -> r.info().priority(),
+              (r, best, c) ->
+                  "priority "
+                      + r.info().priority()
+                      + ", the chosen one has "
+                      + best.info().priority()
+                      + " (lower first)"),
+          new Preference<>((r, c) -> -r.offset(), (r, best, c) -> offsets(r, best)),
+          new Preference<>((r, c) -> r.info().runId().isEmpty(), (r, best, c) -> runIds(r, best)),
+          new Preference<>(
+              (r, c) -> r.info().runId().toLowerCase(Locale.ROOT), (r, best, c) -> runIds(r, best)),
+          new Preference<>(
+              (r, c) -> r.address().toString(),
+              (r, best, c) -> "equally good; the chosen one's address comes first"));
 
-    /** The same, with a choice among the others in view. */
-    SelectionContext with(Optional<DataNode> other) {
-      return new SelectionContext(
-          now,
-          primaryDown,
-          primaryDownMillis,
-          downAfterMillis,
-          pingPeriod,
-          infoPeriod,
-          lineage,
-          primaryHadKeys,
-          primaryGone,
-          other.map(o -> o.info().offset()).orElse(Long.MAX_VALUE),
-          continued,
-          offsetFirst,
-          byRank,
-          members);
-    }
-
-    /** Whether the primary may come back with all that it had, because it only hangs. */
-    boolean primaryMayHang() {
-      return !primaryGone && primaryDownMillis <= PATIENCES_WITH_A_SILENT_PRIMARY * downAfterMillis;
+  private record HigherFirst(Rank rank) implements Comparable<HigherFirst> {
+    @Override
+    public int compareTo(HigherFirst other) {
+      return other.rank.compareTo(rank);
     }
   }
 
   private ReplicaSelection() {}
 
-  /**
-   * What a choice came to.
-   *
-   * @param best empty when no replica is fit
-   * @param verdicts one for each replica, the best ones first
-   */
-  record Choice(Optional<DataNode> best, List<Verdict> verdicts) {}
-
-  /** The best of those that are fit; empty when none is. */
-  public static Optional<DataNode> select(List<DataNode> replicas, SelectionContext c) {
-    return replicas.stream().filter(replica -> exclusion(replica, c).isEmpty()).min(order(c));
+  /** The replica to promote; empty if none is eligible. */
+  static Optional<NodeReport> best(List<NodeReport> replicas, SelectionContext c) {
+    return replicas.stream().filter(r -> isEligible(r, c)).min(order(c));
   }
 
-  /** The best of those that are fit, and for each replica why it is that one or is not. */
-  static Choice choose(List<DataNode> replicas, SelectionContext c) {
-    return new Choice(select(replicas, c), Verdicts.of(replicas, c));
+  static boolean isEligible(NodeReport replica, SelectionContext c) {
+    return firstExclusion(replica, c).isEmpty();
   }
 
-  public static boolean isFit(DataNode replica, SelectionContext c) {
-    return exclusion(replica, c).isEmpty();
+  /** Why a replica is ineligible, with the figures; empty if it is eligible. */
+  static Optional<String> whyIneligible(NodeReport replica, SelectionContext c) {
+    return firstExclusion(replica, c).map(e -> e.text + e.figures.apply(replica, c));
   }
 
-  /** Why a replica is out of the question; empty when it is fit. */
-  static Optional<Exclusion> exclusion(DataNode replica, SelectionContext c) {
-    if (replica.isDown()) {
-      return Optional.of(Exclusion.DOWN);
+  /** The verdict as status shows it. */
+  public static Eligibility eligibility(NodeReport replica, SelectionContext c) {
+    return new Eligibility(
+        whyIneligible(replica, c), ReplicaData.isLagging(replica, c), replica.info().inFullSync());
+  }
+
+  /** The best replica first. */
+  static Comparator<NodeReport> order(SelectionContext c) {
+    return (a, b) -> decisive(a, b, c).map(p -> p.compare(a, b, c)).orElse(0);
+  }
+
+  /** For each replica, why it is chosen or is not; the best first. */
+  public static List<Verdict> verdicts(List<NodeReport> replicas, SelectionContext c) {
+    List<NodeReport> eligible =
+        replicas.stream().filter(r -> isEligible(r, c)).sorted(order(c)).toList();
+    List<Verdict> verdicts = new ArrayList<>();
+    for (NodeReport r : eligible) {
+      NodeReport best = eligible.get(0);
+      verdicts.add(
+          decisive(r, best, c)
+              .map(p -> new Verdict(r.address(), Judgement.PASSED_OVER, p.reason.of(r, best, c)))
+              .orElseGet(() -> new Verdict(r.address(), Judgement.CHOSEN, merits(r, c))));
     }
-    LinkView link = replica.link.view();
-    if (!link.connected()) {
-      return Optional.of(Exclusion.DISCONNECTED);
+    for (NodeReport r : replicas) {
+      whyIneligible(r, c)
+          .ifPresent(why -> verdicts.add(new Verdict(r.address(), Judgement.EXCLUDED, why)));
     }
-    if (c.now - link.lastValidReply() > longestSilence(c)) {
-      return Optional.of(Exclusion.SILENT);
+    return List.copyOf(verdicts);
+  }
+
+  private static Optional<Exclusion> firstExclusion(NodeReport replica, SelectionContext c) {
+    return EXCLUSIONS.stream().filter(e -> e.applies.test(replica, c)).findFirst();
+  }
+
+  private static Optional<Preference<?>> decisive(NodeReport a, NodeReport b, SelectionContext c) {
+    return PREFERENCES.stream().filter(p -> p.compare(a, b, c) != 0).findFirst();
+  }
+
+  private static Exclusion exclusion(
+      String text, BiPredicate<NodeReport, SelectionContext> applies) {
+    return new Exclusion(text, applies, (r, c) -> "");
+  }
+
+  /** An inference from INFO, which is not needed where a bundled server vouches for its data. */
+  private static Exclusion byData(
+      String text,
+      BiPredicate<NodeReport, SelectionContext> applies,
+      BiFunction<NodeReport, SelectionContext, String> figures) {
+    return new Exclusion(
+        text, (r, c) -> !c.byRank() && !r.info().keepsMore() && applies.test(r, c), figures);
+  }
+
+  private static long silence(NodeReport r, SelectionContext c) {
+    return c.now() - r.link().lastValidReply();
+  }
+
+  private static String merits(NodeReport r, SelectionContext c) {
+    return data(r, c)
+        + ", priority "
+        + r.info().priority()
+        + ", offset "
+        + r.offset()
+        + ", report "
+        + (c.now() - r.info().receivedAt())
+        + " ms old";
+  }
+
+  private static String data(NodeReport r, SelectionContext c) {
+    if (r.info().isIncomplete()) {
+      return "lacks what a command of the master did that it cannot run";
     }
-    if (replica.info().priority() == 0) {
-      return Optional.of(Exclusion.PRIORITY_ZERO);
-    }
-    if (replica.info().isLoading()) {
-      return Optional.of(Exclusion.LOADING);
-    }
-    if (replica.isAliasOf(replica.primary.node())) {
-      return Optional.of(Exclusion.ALIAS);
-    }
-    if (replica.info().isInCluster()) {
-      return Optional.of(Exclusion.IN_CLUSTER);
-    }
-    if (!replica.hasInfoSince(c.now, oldestInfo(c))) {
-      return Optional.of(Exclusion.INFO_TOO_OLD);
-    }
-    if (!c.members.isEmpty()
-        && !c.members.contains(replica.info().report().map(Report::id).orElse(""))) {
-      return Optional.of(Exclusion.NO_MEMBER);
-    }
-    if (c.byRank || replica.info().keepsMore()) {
-      return Optional.empty();
-    }
-    return replica.info().linkDownMillis() > longestWithoutLink(c)
-        ? Optional.of(Exclusion.LINK_DOWN_TOO_LONG)
-        : unfitData(replica, c);
+    return c.byRank() ? "rank " + r.rank() : ReplicaData.certainty(r, c).text;
   }
 
-  private static Optional<Exclusion> unfitData(DataNode replica, SelectionContext c) {
-    Optional<Kinship> kinship = kinship(replica, c);
-    boolean foreign = kinship.equals(Optional.of(Kinship.FOREIGN));
-    boolean empty = replica.info().keys().equals(OptionalLong.of(0));
-    if (foreign && wasNeverSynced(replica) && !mayHaveForgotten(replica)) {
-      return Optional.of(Exclusion.FOREIGN_DATA);
-    }
-    if (foreign && empty && c.primaryHadKeys && !isLinkedLately(replica)) {
-      return Optional.of(Exclusion.NO_DATA);
-    }
-    return c.primaryMayHang() && isOlder(replica, kinship, c)
-        ? Optional.of(Exclusion.OLDER_DATA)
-        : Optional.empty();
+  private static String offsets(NodeReport r, NodeReport best) {
+    return "offset "
+        + r.offset()
+        + ", the chosen one has "
+        + best.offset()
+        + ": "
+        + (best.offset() - r.offset())
+        + " bytes more";
   }
 
-  /** Whether a replica has data of the time before the primary's, or before its own restart. */
-  private static boolean isOlder(DataNode replica, Optional<Kinship> kinship, SelectionContext c) {
-    if (kinship.isEmpty()) {
-      return false;
-    }
-    if (!replica.recovery.isOver() && replica.info().offset() < c.otherwise) {
-      return true;
-    }
-    return switch (kinship.get()) {
-      case SAME ->
-          wasNeverSynced(replica)
-              && replica.info().offset() < c.lineage.map(History::offset).orElse(0L);
-      case PRIOR -> true;
-      case FOREIGN ->
-          (!hasAllOfALinkedOne(replica) && !continues(replica, c)) || isOutdated(replica, c);
-    };
+  private static String runIds(NodeReport r, NodeReport best) {
+    return "equally good (priority "
+        + r.info().priority()
+        + ", offset "
+        + r.offset()
+        + "); the chosen one's run id "
+        + brief(best.info().runId())
+        + " comes before "
+        + brief(r.info().runId());
   }
 
-  /** A replica that has lost this primary, but not since its own start. */
-  static boolean isLinkedLately(DataNode replica) {
-    return replica.role().reported() == Role.REPLICA
-        && !wasNeverSynced(replica)
-        && replica.info().follows().equals(Optional.of(replica.primary.node().address));
+  private static String ago(long moment, SelectionContext c) {
+    return moment == Times.NEVER ? "never" : (c.now() - moment) + " ms ago";
   }
 
-  /** Whether it was linked lately, or is as far in the same stream as one that was. */
-  private static boolean hasAllOfALinkedOne(DataNode replica) {
-    Optional<String> stream = replica.info().history().map(History::id);
-    return isLinkedLately(replica)
-        || (stream.isPresent()
-            && replica.primary.replicas().stream()
-                .filter(
-                    other ->
-                        !other.isDown()
-                            && isLinkedLately(other)
-                            && other.info().offset() <= replica.info().offset())
-                .anyMatch(other -> other.info().history().map(History::id).equals(stream)));
-  }
-
-  /** Whether another replica has followed further from where this one stopped. */
-  private static boolean isOutdated(DataNode replica, SelectionContext c) {
-    return replica.info().history().map(h -> c.continued.contains(h.id())).orElse(false);
-  }
-
-  /** Whether somebody has made it a primary in this one's place already. */
-  private static boolean continues(DataNode replica, SelectionContext c) {
-    return c.lineage
-        .flatMap(l -> replica.info().history().map(h -> h.previousId().equals(l.id())))
-        .orElse(false);
-  }
-
-  /**
-   * Whether a replica that used to follow this primary has started from a file that does not say
-   * whose data are in it, as the append-only file of redis-server.
-   */
-  private static boolean mayHaveForgotten(DataNode replica) {
-    boolean unnamed =
-        replica.info().history().map(h -> h.offset() == 0 && h.forkedAt() < 0).orElse(false);
-    return replica.role().hasFollowed() && unnamed && replica.info().keys().orElse(0) > 0;
-  }
-
-  static long longestSilence(SelectionContext c) {
-    return RECENT_PINGS * c.pingPeriod;
-  }
-
-  static long oldestInfo(SelectionContext c) {
-    return c.primaryDown ? RECENT_PINGS * c.pingPeriod : RECENT_INFOS * c.infoPeriod;
-  }
-
-  static long longestWithoutLink(SelectionContext c) {
-    return c.primaryDownMillis + PATIENCES_WITHOUT_LINK * c.downAfterMillis;
-  }
-
-  /** What one replica may be better in than another, the weightiest first. */
-  enum Criterion {
-    RANK,
-    LINEAGE,
-    REFUSAL,
-    PRIORITY,
-    OFFSET,
-    RUN_ID,
-    ADDRESS;
-
-    private Comparator<DataNode> comparator(SelectionContext c) {
-      return switch (this) {
-        case RANK ->
-            Comparator.<DataNode, Rank>comparing(
-                    replica -> c.byRank ? ServerViews.rank(replica) : Rank.NONE)
-                .reversed();
-        case LINEAGE -> Comparator.comparingInt(replica -> doubt(replica, c));
-        case REFUSAL -> Comparator.comparing(replica -> replica.task().refusedPromotion());
-        case PRIORITY -> Comparator.comparingInt(replica -> replica.info().priority());
-        case OFFSET ->
-            Comparator.<DataNode>comparingLong(replica -> replica.info().offset()).reversed();
-        case RUN_ID ->
-            Comparator.<DataNode, Boolean>comparing(replica -> replica.info().runId().isEmpty())
-                .thenComparing(replica -> replica.info().runId().toLowerCase(Locale.ROOT));
-        case ADDRESS -> Comparator.comparing(replica -> replica.address.toString());
-      };
-    }
-  }
-
-  private static List<Criterion> criteria(SelectionContext c) {
-    List<Criterion> all = new ArrayList<>(List.of(Criterion.values()));
-    if (c.offsetFirst) {
-      Collections.swap(all, all.indexOf(Criterion.PRIORITY), all.indexOf(Criterion.OFFSET));
-    }
-    return all;
-  }
-
-  static Comparator<DataNode> order(SelectionContext c) {
-    return criteria(c).stream()
-        .map(criterion -> criterion.comparator(c))
-        .reduce(Comparator::thenComparing)
-        .orElseThrow();
-  }
-
-  /** What decides between two fit replicas. */
-  static Criterion decisive(DataNode better, DataNode other, SelectionContext c) {
-    return criteria(c).stream()
-        .filter(criterion -> criterion.comparator(c).compare(better, other) != 0)
-        .findFirst()
-        .orElse(Criterion.ADDRESS);
-  }
-
-  /**
-   * How doubtful it is that the replica holds the primary's data; 0 is certain, and below that is
-   * one which holds data that the primary itself has lost.
-   */
-  static int doubt(DataNode replica, SelectionContext c) {
-    if (!c.byRank && replica.info().keepsMore()) {
-      return -1;
-    }
-    int doubt = c.byRank ? 0 : doubtOfLineage(replica, c);
-    return replica.info().isIncomplete() ? Math.max(2, doubt) : doubt;
-  }
-
-  private static int doubtOfLineage(DataNode replica, SelectionContext c) {
-    Optional<Kinship> kinship = kinship(replica, c);
-    if (kinship.isEmpty()) {
-      if (isLeftBehind(replica)) {
-        return 4;
-      }
-      // Nothing to compare with: only the links speak.
-      return wasNeverSynced(replica) && !(c.offsetFirst && hasAllOfALinkedOne(replica)) ? 3 : 0;
-    }
-    return switch (kinship.get()) {
-      case SAME -> wasNeverSynced(replica) && !c.offsetFirst ? 1 : 0; // Its offset tells.
-      case PRIOR -> 2;
-      case FOREIGN -> 3;
-    };
-  }
-
-  /**
-   * Whether it is a primary of earlier days: a replica that could take over has more, and did not
-   * lead to it.
-   */
-  private static boolean isLeftBehind(DataNode node) {
-    Optional<String> before = node.info().history().map(History::previousId);
-    return node.role().reported() == Role.PRIMARY
-        && node.primary.replicas().stream()
-            .filter(
-                r ->
-                    !r.isDown()
-                        && r.role().reported() == Role.REPLICA
-                        && r.info().keys().orElse(0) > 0)
-            .filter(
-                r -> r.info().priority() > 0 && !r.info().history().map(History::id).equals(before))
-            .anyMatch(
-                r ->
-                    r.info().offset() > node.info().offset()
-                        || node.info().keys().equals(OptionalLong.of(0)));
-  }
-
-  static Optional<Kinship> kinship(DataNode replica, SelectionContext c) {
-    return c.lineage.flatMap(l -> replica.info().history().map(l::kinshipOf));
-  }
-
-  /** A replica reports -1 seconds without its primary when it had none since it started. */
-  static boolean wasNeverSynced(DataNode replica) {
-    return replica.info().linkDownMillis() < 0;
+  private static String brief(String id) {
+    return id.isEmpty() ? "(none)" : id.substring(0, Math.min(8, id.length()));
   }
 }

@@ -4,7 +4,6 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -31,17 +30,14 @@ final class SelectionDelay {
 
   /** Whether the replicas that are there will soon tell more. */
   static boolean isWorthwhile(
-      WatchedPrimary primary,
-      Selecting selecting,
-      SelectionContext selection,
-      NextDeadline deadline) {
+      Selecting selecting, SelectionContext selection, NextDeadline deadline) {
     long now = selection.now();
     boolean mayWait = !deadline.due(now, selecting.since() + FRESH_REPORT_MILLIS);
-    if (mayWait && reportsAreMissing(primary, selecting.began(), selection)) {
+    if (mayWait && reportsAreMissing(selecting.began(), selection)) {
       return true;
     }
     boolean mayReadOn = !deadline.due(now, selecting.since() + READ_ON_MILLIS);
-    return mayReadOn && selection.primaryGone() && someoneReadsOn(primary, selection);
+    return mayReadOn && selection.masterState().isGone() && someoneReadsOn(selection);
   }
 
   /** Whether others that come back may have more than the best of those that are there. */
@@ -51,7 +47,7 @@ final class SelectionDelay {
       DataNode best,
       Selecting selecting,
       NextDeadline deadline) {
-    if (!ReplicaSelection.wasNeverSynced(best)) {
+    if (!best.info().wasNeverSynced()) {
       return false;
     }
     long since =
@@ -75,18 +71,17 @@ final class SelectionDelay {
    * Whether a replica takes a primary that is gone for connected: it has yet to read the last of
    * what that wrote, and who has most of it is not known.
    */
-  private static boolean someoneReadsOn(WatchedPrimary primary, SelectionContext selection) {
-    Optional<Endpoint> gone = Optional.of(primary.node().address);
-    return primary.replicas().stream()
-        .filter(r -> ReplicaSelection.exclusion(r, selection).isEmpty())
+  private static boolean someoneReadsOn(SelectionContext selection) {
+    Optional<Endpoint> gone = Optional.of(selection.master().address());
+    return selection.replicas().stream()
+        .filter(r -> ReplicaSelection.isEligible(r, selection))
         .anyMatch(r -> r.info().replicationUp() && r.info().follows().equals(gone));
   }
 
   /** Whether a replica that could be chosen has not reported since the failover began. */
-  private static boolean reportsAreMissing(
-      WatchedPrimary primary, long since, SelectionContext selection) {
-    return primary.replicas().stream()
-        .filter(r -> ReplicaSelection.exclusion(r, selection).isEmpty())
+  private static boolean reportsAreMissing(long since, SelectionContext selection) {
+    return selection.replicas().stream()
+        .filter(r -> ReplicaSelection.isEligible(r, selection))
         .anyMatch(r -> r.info().receivedAt() < since);
   }
 }

@@ -3,112 +3,85 @@ package io.sentinelha.core.engine.failover;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.context.Context;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
+import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What is known of a primary when one of its replicas is to be chosen. */
+/** Captures the state of a group for {@link ReplicaSelection}. */
 public final class Situation {
 
   private Situation() {}
 
-  /** What the choice of a replica depends on at this moment. */
+  /** The replica that would be promoted now; empty if none is eligible. */
+  public static Optional<DataNode> bestReplica(Context ctx, WatchedPrimary primary) {
+    SelectionContext c = of(ctx, primary);
+    return ReplicaSelection.best(c.replicas(), c).flatMap(best -> primary.replica(best.address()));
+  }
+
+  /** The group at this moment. */
   public static SelectionContext of(Context ctx, WatchedPrimary primary) {
-    SelectionContext usual =
-        of(ctx, primary, primary.settings.offsetFirst() || primary.settings.isLossless());
-    return wouldLoseWrites(primary, usual) ? of(ctx, primary, true) : usual;
+    return of(ctx, primary, primary.node().link.isRefused());
   }
 
-  private static SelectionContext of(Context ctx, WatchedPrimary primary, boolean offsetFirst) {
-    DataNode node = primary.node();
+  /** The group as a failover would find it: a master that is up is assumed to have crashed. */
+  public static SelectionContext atFailover(Context ctx, WatchedPrimary primary) {
+    return of(ctx, primary, primary.node().link.isRefused() || !primary.isDown());
+  }
+
+  private static SelectionContext of(Context ctx, WatchedPrimary primary, boolean isGone) {
+    boolean offsetFirst = primary.settings.offsetFirst() || primary.settings.isLossless();
+    SelectionContext usual = capture(ctx, primary, isGone, offsetFirst);
+    return wouldLoseWrites(primary, usual) ? capture(ctx, primary, isGone, true) : usual;
+  }
+
+  private static SelectionContext capture(
+      Context ctx, WatchedPrimary primary, boolean isGone, boolean offsetFirst) {
+    NodeReport master = NodeReport.of(primary.node());
+    List<NodeReport> replicas = primary.replicas().stream().map(NodeReport::of).toList();
     boolean byRank = ServerViews.mode(primary) != ServerViews.Mode.NONE;
-    SelectionContext plain =
-        new SelectionContext(
-            ctx.now,
-            primary.isDown(),
-            primary.isDown() ? downMillis(ctx.now, node) : 0,
-            primary.settings.downAfterMillis(),
-            ctx.tuning.of(Period.PING_PERIOD),
-            ctx.tuning.of(Period.INFO_PERIOD),
-            lineage(primary),
-            node.info().keys().orElse(0) > 0,
-            node.link.isRefused(),
-            Long.MAX_VALUE,
-            continued(primary),
-            offsetFirst,
-            byRank,
-            byRank ? ServerViews.eligibleIds(primary) : Set.of());
-    boolean someCatchUp = primary.replicas().stream().anyMatch(r -> !r.recovery.isOver());
-    return someCatchUp
-        ? plain.with(ReplicaSelection.select(List.copyOf(primary.replicas()), plain))
-        : plain;
-  }
-
-  /**
-   * The primary's history. It may have begun a new one since it last reported here, of which a
-   * replica that went on to follow it tells.
-   */
-  private static Optional<History> lineage(WatchedPrimary primary) {
-    Optional<History> reported = primary.node().info().history();
-    if (reported.isEmpty()) {
-      return reported;
-    }
+    // A replica that copied what the master came back with has lost the rest, too.
     Optional<History> lost = primary.node().restartTracker.lost(primary);
-    if (lost.isPresent()) {
-      return lost; // Who has copied what the primary came back with has lost it, too.
-    }
-    String before = reported.get().id();
-    return primary.replicas().stream()
-        .filter(r -> !r.isDown() && ReplicaSelection.isLinkedLately(r))
+    return new SelectionContext(
+        ctx.now,
+        master,
+        new MasterState(isGone, lost.isPresent()),
+        replicas,
+        primary.settings,
+        ctx.tuning.of(Period.PING_PERIOD),
+        ctx.tuning.of(Period.INFO_PERIOD),
+        lost.or(() -> master.info().history().map(own -> latest(own, master, replicas))),
+        primary.node().offsets(),
+        offsetFirst,
+        byRank,
+        byRank ? ServerViews.eligibleIds(primary) : Set.of());
+  }
+
+  /** The master may have begun a new history since its last INFO; its replicas then report it. */
+  private static History latest(History reported, NodeReport master, List<NodeReport> replicas) {
+    return replicas.stream()
+        .filter(r -> !r.isDown() && r.wasLinkedTo(master.address()))
         .flatMap(r -> r.info().history().stream())
-        .filter(h -> h.previousId().equals(before))
+        .filter(h -> h.previousId().equals(reported.id()))
         .max(Comparator.comparingLong(History::offset))
-        .or(() -> reported);
+        .orElse(reported);
   }
 
-  /** The histories that those replicas go on from which can be asked. */
-  private static Set<String> continued(WatchedPrimary primary) {
-    Set<String> all = new HashSet<>();
-    for (DataNode replica : primary.replicas()) {
-      replica
-          .info()
-          .history()
-          .filter(h -> !replica.isDown() && h.forkedAt() >= 0)
-          .ifPresent(h -> all.add(h.previousId()));
-    }
-    return all;
-  }
-
-  /**
-   * For how long the primary has been gone. A tilt may have noticed it much later than the replicas
-   * lost it, and they must not be found too old for that.
-   */
-  private static long downMillis(long now, DataNode node) {
-    return now - Math.min(node.health().downSince(), node.link.view().lastValidReply());
-  }
-
-  /**
-   * Whether the usual choice in a planned failover lacks writes, and will not get them any more.
-   */
+  /** Whether the usual choice in a planned failover lacks writes that it will not get any more. */
   private static boolean wouldLoseWrites(WatchedPrimary primary, SelectionContext usual) {
     return primary.drain() != WriteDrain.NONE
-        && ReplicaSelection.select(List.copyOf(primary.replicas()), usual)
+        && ReplicaSelection.best(usual.replicas(), usual)
             .filter(
                 best ->
                     !best.info().replicationUp() || primary.drain() instanceof WriteDrain.Promoting)
             .filter(
                 best ->
-                    primary.replicas().stream()
-                        .anyMatch(
-                            r ->
-                                r.info().replicationUp()
-                                    && r.info().offset() > best.info().offset()))
+                    usual.replicas().stream()
+                        .anyMatch(r -> r.info().replicationUp() && r.offset() > best.offset()))
             .isPresent();
   }
 }

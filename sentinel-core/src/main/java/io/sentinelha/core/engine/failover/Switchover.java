@@ -6,8 +6,6 @@ import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Failover.Electing;
@@ -17,7 +15,6 @@ import io.sentinelha.core.engine.model.Failover.SendingPromotion;
 import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -86,7 +83,7 @@ public final class Switchover {
     }
     SelectionContext selection = Situation.of(ctx, primary);
     if (to.isEmpty()) {
-      return ReplicaSelection.select(List.copyOf(primary.replicas()), selection).isPresent()
+      return Situation.bestReplica(ctx, primary).isPresent()
           ? Optional.empty()
           : Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
@@ -94,8 +91,7 @@ public final class Switchover {
     if (wanted.isEmpty()) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is no replica of this master");
     }
-    return ReplicaSelection.exclusion(wanted.get(), selection)
-        .map(Exclusion::text)
+    return ReplicaSelection.whyIneligible(NodeReport.of(wanted.get()), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 
@@ -108,8 +104,9 @@ public final class Switchover {
     SelectionContext selection = Situation.of(ctx, primary);
     Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverRequest::to);
     return to.isEmpty()
-        ? ReplicaSelection.select(List.copyOf(primary.replicas()), selection)
-        : to.flatMap(primary::replica).filter(r -> ReplicaSelection.isFit(r, selection));
+        ? Situation.bestReplica(ctx, primary)
+        : to.flatMap(primary::replica)
+            .filter(r -> ReplicaSelection.isEligible(NodeReport.of(r), selection));
   }
 
   /** Tells whoever waits, and sees to it that writes go on in time. */

@@ -17,8 +17,8 @@ import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.PromiseRound;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.Situation;
-import io.sentinelha.core.engine.failover.Verdicts;
 import io.sentinelha.core.engine.failover.Voting;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
@@ -146,7 +146,8 @@ public final class Engine {
   public List<Account.Verdict> judgeReplicas(String primaryName) {
     return directory
         .primary(primaryName)
-        .map(p -> Verdicts.of(List.copyOf(p.replicas()), Situation.of(ctx, p)))
+        .map(p -> Situation.of(ctx, p))
+        .map(c -> ReplicaSelection.verdicts(c.replicas(), c))
         .orElse(List.of());
   }
 

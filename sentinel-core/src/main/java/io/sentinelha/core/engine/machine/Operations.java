@@ -18,7 +18,6 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
-import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
@@ -172,8 +171,7 @@ final class Operations {
       return;
     }
     WatchedPrimary primary = found.get();
-    Optional<DataNode> best =
-        ReplicaSelection.select(List.copyOf(primary.replicas()), Situation.of(ctx, primary));
+    Optional<DataNode> best = Situation.bestReplica(ctx, primary);
     if (best.isEmpty()) {
       ctx.answer(requestId, new Reply.Refused("NOGOODSLAVE No suitable replica to promote"));
       return;

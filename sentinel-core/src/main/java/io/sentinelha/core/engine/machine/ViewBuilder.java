@@ -1,5 +1,6 @@
 package io.sentinelha.core.engine.machine;
 
+import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
@@ -8,7 +9,9 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.FailoverInhibitors;
+import io.sentinelha.core.engine.failover.NodeReport;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
+import io.sentinelha.core.engine.failover.SelectionContext;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
@@ -52,9 +55,14 @@ final class ViewBuilder {
   }
 
   private PrimaryView of(WatchedPrimary primary) {
-    ReplicaSelection.SelectionContext selection = Situation.of(ctx, primary);
+    SelectionContext selection = Situation.atFailover(ctx, primary);
+    Map<Endpoint, Eligibility> eligibility = new LinkedHashMap<>();
+    for (NodeReport replica : selection.replicas()) {
+      eligibility.put(
+          ctx.spoken(replica.address()), ReplicaSelection.eligibility(replica, selection));
+    }
     int promotable =
-        (int) primary.replicas().stream().filter(r -> ReplicaSelection.isFit(r, selection)).count();
+        (int) eligibility.values().stream().filter(e -> e.exclusion().isEmpty()).count();
     return new PrimaryView(
         primary.name,
         spokenAddress(primary),
@@ -70,7 +78,8 @@ final class ViewBuilder {
         primary.peerStates().stream().map(this::of).toList(),
         FailoverInhibitors.of(ctx, primary),
         primary.observer.lastLoss(),
-        primary.observer.outage());
+        primary.observer.outage(),
+        eligibility);
   }
 
   /** Clients, too, hear of a promotion only when a crash cannot take it back. */

@@ -34,6 +34,9 @@ public final class DataNode {
 
   private static final long REFUSED_HELLO_MILLIS = 500;
 
+  /** A replica's INFO is used for three periods, and compared with a sample before it. */
+  private static final long LOGGED_INFO_PERIODS = 4;
+
   public final WatchedPrimary primary;
   public final Endpoint address;
   public final Link link;
@@ -50,6 +53,7 @@ public final class DataNode {
 
   private LastInfo info = LastInfo.NONE;
   private String infoText = "";
+  private OffsetLog offsets = OffsetLog.EMPTY;
   private NodeHealth health = NodeHealth.UNKNOWN;
   private ObservedRole role;
   private NodeTask task = NodeTask.NONE;
@@ -70,6 +74,18 @@ public final class DataNode {
 
   public String infoText() {
     return infoText;
+  }
+
+  public OffsetLog offsets() {
+    return offsets;
+  }
+
+  /** Logs the offset in the master's last INFO, dated by the request: the reply may be late. */
+  public void logOffset(long infoPeriod) {
+    long keptMillis = primary.settings.priorityMaxLagMillis() + LOGGED_INFO_PERIODS * infoPeriod;
+    if (infoAskedAt() != Times.NEVER) {
+      info.history().ifPresent(own -> offsets = offsets.with(own, infoAskedAt(), keptMillis));
+    }
   }
 
   public NodeHealth health() {
@@ -305,6 +321,7 @@ public final class DataNode {
   /** Archives everything but the INFO text, on which no decision depends. */
   void pass(Archive archive) {
     info = archive.value(LastInfo.class, info);
+    offsets = archive.value(OffsetLog.class, offsets);
     health = archive.value(NodeHealth.class, health);
     role = archive.value(ObservedRole.class, role);
     task = archive.value(NodeTask.class, task);

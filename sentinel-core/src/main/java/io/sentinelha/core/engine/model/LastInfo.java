@@ -21,6 +21,7 @@ import java.util.OptionalLong;
  * @param refusesEmpty the replica keeps its data because its master restarted empty
  * @param keepsMore the replica keeps its data because its master restarted with less
  * @param isIncomplete the replica had to skip a command of its master
+ * @param inFullSync the replica began a full sync, and still has the data from before it
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
  * @param keys in all databases
  */
@@ -43,6 +44,7 @@ public record LastInfo(
     boolean isIncomplete,
     boolean isLoading,
     long lastLoadingAt,
+    boolean inFullSync,
     boolean isLongUp,
     boolean isInCluster,
     OptionalLong keys) {
@@ -71,6 +73,7 @@ public record LastInfo(
           Times.NEVER,
           false,
           false,
+          false,
           OptionalLong.empty());
 
   LastInfo updatedBy(NodeInfo reply, WatchedPrimary group, long now) {
@@ -83,6 +86,10 @@ public record LastInfo(
             && isMaster
             && master.equals(Optional.of(group.node().address))
             && reply.keys().orElse(0) > 0;
+    // When its master dies, a replica no longer reports the sync that it could not finish.
+    // A sync that finished between two reports has changed its replication ID or its offset.
+    boolean syncBrokeOff =
+        inFullSync && !isMaster && !reply.linkUp().orElse(false) && reply.history().equals(history);
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
@@ -102,9 +109,15 @@ public record LastInfo(
         reply.isIncomplete(),
         reply.isLoading(),
         reply.isLoading() ? now : lastLoadingAt,
+        reply.isSyncing() || syncBrokeOff,
         reply.isLongUp(),
         reply.isInCluster(),
         reply.keys().isPresent() ? reply.keys() : keys);
+  }
+
+  /** Whether the replica has not been linked to a master since it started. */
+  public boolean wasNeverSynced() {
+    return linkDownMillis < 0;
   }
 
   /** Drops the fields that referred to the previous master. */
@@ -128,6 +141,7 @@ public record LastInfo(
         isIncomplete,
         isLoading,
         lastLoadingAt,
+        inFullSync,
         isLongUp,
         isInCluster,
         keys);

@@ -54,6 +54,7 @@ public final class Reports {
     info.role().ifPresent(role -> takeRole(ctx, primary, node, role));
     primary.observer.reported(node);
     if (node == primary.node()) {
+      node.logOffset(ctx.tuning.of(Period.INFO_PERIOD));
       GuardKeeper.reported(ctx, primary);
     }
     if (ServerViews.isManaged(primary)

@@ -13,14 +13,13 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
-import io.sentinelha.core.engine.failover.ReplicaSelection.Exclusion;
-import io.sentinelha.core.engine.failover.ReplicaSelection.SelectionContext;
+import io.sentinelha.core.engine.failover.SelectionContext.MasterState;
 import io.sentinelha.core.engine.machine.Subject;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
+import io.sentinelha.core.engine.model.OffsetLog;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -31,7 +30,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** For each replica the choice says why it is that one or is not, with the figures. */
-final class VerdictsTest {
+final class ReplicaSelectionTest {
 
   private static final long NOW = 100_000;
   private static final History STREAM = new History("abcdef0123", "", 900, -1);
@@ -39,6 +38,7 @@ final class VerdictsTest {
   private final Context ctx = new Context(Subject.state(1_000), 26379, new SplittableRandom(1));
   private final WatchedPrimary primary = primary();
   private final List<DataNode> replicas = new ArrayList<>();
+  private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
   private boolean primaryGone;
   private boolean offsetFirst;
   private Set<String> members = Set.of();
@@ -46,7 +46,13 @@ final class VerdictsTest {
   private WatchedPrimary primary() {
     ctx.now = NOW;
     Directory directory = new Directory(ctx, FailoverRecorder::new);
-    return directory.add(Subject.state(1_000).primaries().get(0));
+    WatchedPrimary added = directory.add(Subject.state(1_000).primaries().get(0));
+    added.node().wentDown(NOW - 2_000);
+    return added;
+  }
+
+  private static OffsetLog sampled(long at, long offset) {
+    return new OffsetLog(STREAM.id(), List.of(new OffsetLog.Sample(at, offset)));
   }
 
   private DataNode replica(Consumer<Replica> change) {
@@ -77,6 +83,7 @@ final class VerdictsTest {
     boolean hasFollowed;
     boolean keepsMore;
     boolean isLoading;
+    boolean isSyncing;
     boolean isInCluster;
     boolean isIncomplete;
 
@@ -112,6 +119,7 @@ final class VerdictsTest {
           isIncomplete,
           keepsMore,
           isLoading,
+          isSyncing,
           isInCluster,
           keys,
           false,
@@ -126,20 +134,18 @@ final class VerdictsTest {
     SelectionContext selection =
         new SelectionContext(
             NOW,
-            true,
-            2_000,
-            1_000,
+            NodeReport.of(primary.node()),
+            new MasterState(primaryGone, false),
+            replicas.stream().map(NodeReport::of).toList(),
+            primary.settings,
             1_000,
             10_000,
             Optional.of(STREAM),
-            true,
-            primaryGone,
-            Long.MAX_VALUE,
-            Set.of(),
+            masterOffsets,
             offsetFirst,
             false,
             members);
-    return ReplicaSelection.choose(replicas, selection).verdicts();
+    return ReplicaSelection.verdicts(selection.replicas(), selection);
   }
 
   private String reason(Consumer<Replica> change) {
@@ -152,21 +158,23 @@ final class VerdictsTest {
 
   @Test
   void everyExclusionIsToldWithItsFigures() {
-    Set<Exclusion> told = EnumSet.noneOf(Exclusion.class);
+    List<String> told = new ArrayList<>();
     assertThat(reason(r -> r.downSince = NOW - 1_500))
-        .isEqualTo(text(told, Exclusion.DOWN) + ", for 1500 ms");
+        .isEqualTo(text(told, "subjectively down") + ", for 1500 ms");
     assertThat(reason(r -> r.node.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
-        .isEqualTo(text(told, Exclusion.DISCONNECTED) + ", last valid answer 0 ms ago");
+        .isEqualTo(text(told, "no connection to it") + ", last valid answer 0 ms ago");
     assertThat(reason(r -> r.node.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
-        .isEqualTo(text(told, Exclusion.SILENT) + ": 5001 ms, 5000 allowed");
-    assertThat(reason(r -> r.priority = 0)).isEqualTo(text(told, Exclusion.PRIORITY_ZERO));
-    assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, Exclusion.LOADING));
-    assertThat(reason(r -> r.isInCluster = true)).isEqualTo(text(told, Exclusion.IN_CLUSTER));
+        .isEqualTo(text(told, "no valid answer lately") + ": 5001 ms, 5000 allowed");
+    assertThat(reason(r -> r.priority = 0))
+        .isEqualTo(text(told, "priority 0: never to be promoted"));
+    assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, "reading its data from disk"));
+    assertThat(reason(r -> r.isInCluster = true))
+        .isEqualTo(text(told, "in cluster mode, where no server can be told whom to follow"));
     assertThat(reason(r -> r.infoAt = NOW - 5_001))
-        .isEqualTo(text(told, Exclusion.INFO_TOO_OLD) + ": 5001 ms ago, 5000 ms allowed");
+        .isEqualTo(text(told, "its last report is too old") + ": 5001 ms ago, 5000 ms allowed");
     assertThat(reason(r -> r.infoAt = Times.NEVER)).contains("never, 5000 ms allowed");
     assertThat(reason(r -> r.linkDownMillis = 13_000))
-        .isEqualTo(text(told, Exclusion.LINK_DOWN_TOO_LONG) + ": 13 s, 12 s allowed");
+        .isEqualTo(text(told, "without its master for too long") + ": 13 s, 12 s allowed");
     assertThat(
             reason(
                 r -> {
@@ -174,7 +182,7 @@ final class VerdictsTest {
                   r.history = Optional.of(new History("feedbeef99", "", 5, -1));
                 }))
         .isEqualTo(
-            text(told, Exclusion.FOREIGN_DATA)
+            text(told, "never synchronised, and its data is not this master's")
                 + ": it has stream feedbeef, the master's is abcdef01");
     assertThat(
             reason(
@@ -183,17 +191,23 @@ final class VerdictsTest {
                   r.history = Optional.of(new History("feedbeef99", "", 0, -1));
                   r.keys = OptionalLong.of(0);
                 }))
-        .isEqualTo(text(told, Exclusion.NO_DATA));
+        .isEqualTo(text(told, "empty: promoting it would erase the master's data"));
     assertThat(reason(r -> r.linkDownMillis = -1_000))
         .isEqualTo(
-            text(told, Exclusion.OLDER_DATA)
+            text(told, "came back with older data, and the master may still have its own")
                 + ": offset 800; the master had 900 and has been silent for 2000 ms");
+    assertThat(reason(r -> r.isSyncing = true))
+        .startsWith(
+            text(told, "its full sync is unfinished, and the master may return with newer data")
+                + ": eligible once the master has been down for ");
     members = Set.of("another");
-    assertThat(reason(r -> {})).isEqualTo(text(told, Exclusion.NO_MEMBER));
+    assertThat(reason(r -> {})).isEqualTo(text(told, "not yet in the replica set"));
     primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
     assertThat(reason(r -> primary.node().reported(NodeInfo.parse("run_id:" + r.runId), NOW)))
-        .isEqualTo(text(told, Exclusion.ALIAS));
-    assertThat(told).containsExactlyInAnyOrder(Exclusion.values());
+        .isEqualTo(text(told, "its address leads to the master itself"));
+    assertThat(told)
+        .containsExactlyInAnyOrderElementsOf(
+            ReplicaSelection.EXCLUSIONS.stream().map(ReplicaSelection.Exclusion::text).toList());
   }
 
   @Test
@@ -216,7 +230,7 @@ final class VerdictsTest {
     Consumer<Replica> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
     assertThat(
             reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
-        .startsWith(Exclusion.OLDER_DATA.text());
+        .startsWith("came back with older data");
     replica(foreign);
     assertThat(verdicts())
         .as("for the same data of another one, too")
@@ -242,7 +256,7 @@ final class VerdictsTest {
         .extracting(Verdict::replica)
         .containsExactly(knowing.address, chosen.address);
     assertThat(reason(forgetful.andThen(r -> r.hasFollowed = false)))
-        .startsWith(Exclusion.FOREIGN_DATA.text());
+        .startsWith("never synchronised");
   }
 
   @Test
@@ -272,9 +286,9 @@ final class VerdictsTest {
     assertThat(verdicts().get(0).reason()).contains("that the master came back without");
   }
 
-  private static String text(Set<Exclusion> told, Exclusion which) {
-    told.add(which);
-    return which.text();
+  private static String text(List<String> told, String reason) {
+    told.add(reason);
+    return reason;
   }
 
   @Test
@@ -302,6 +316,48 @@ final class VerdictsTest {
     offsetFirst = true;
     assertThat(verdicts().get(0).replica()).isEqualTo(further.address);
     assertThat(verdicts().get(1).reason()).contains("offset");
+  }
+
+  @Test
+  void priorityCountsOnlyWithinTheLagLimit() {
+    DataNode preferred =
+        replica(
+            r -> {
+              r.priority = 1;
+              r.offset = 700;
+            });
+    DataNode further = replica(r -> {});
+    long earliest = NOW - 20 - 5_000 - 10_000; // The report's age, the limit, one INFO period.
+    masterOffsets = sampled(earliest, 700);
+    assertThat(verdicts().get(0).replica()).isEqualTo(preferred.address);
+    for (OffsetLog log : List.of(sampled(earliest - 1, 700), sampled(NOW, 701), OffsetLog.EMPTY)) {
+      masterOffsets = log;
+      assertThat(verdicts().get(0).replica()).isEqualTo(further.address);
+      assertThat(passedOver())
+          .isEqualTo(
+              "not within priority-max-lag: offset 700, the chosen one has 800: 100 bytes more");
+    }
+  }
+
+  @Test
+  void anEmptyReplicaIsEligibleOnlyIfTheMasterDeletedTheKeys() {
+    primaryGone = true;
+    Consumer<Replica> empty = r -> r.keys = OptionalLong.of(0);
+    assertThat(reason(empty)).as("behind the master").startsWith("empty");
+    assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");
+    DataNode drained = replica(empty.andThen(r -> r.offset = 900));
+    assertThat(verdicts().get(0).replica()).isEqualTo(drained.address);
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+  }
+
+  @Test
+  void aFullSyncIsUnfinishedUntilTheDataChanges() {
+    Replica replica = new Replica(replica(r -> r.isSyncing = true), "run-0");
+    replica.report();
+    assertThat(verdicts().get(0).reason()).startsWith("its full sync is unfinished");
+    replica.history = Optional.of(STREAM);
+    replica.report();
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
   }
 
   @Test

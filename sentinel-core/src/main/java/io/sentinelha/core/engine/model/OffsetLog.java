@@ -1,0 +1,45 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.History;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A master's recent replication offsets, which translate the offset of a replica into an age. INFO
+ * cannot tell that age: a slow or partitioned replica reports its link as up.
+ *
+ * @param stream the replication ID that the offsets belong to
+ * @param samples the oldest first
+ */
+public record OffsetLog(String stream, List<Sample> samples) {
+
+  /** The master had written this much at that moment. */
+  public record Sample(long at, long offset) {}
+
+  public static final OffsetLog EMPTY = new OffsetLog("", List.of());
+
+  private static final int MOST_SAMPLES = 64;
+
+  public OffsetLog {
+    samples = List.copyOf(samples);
+  }
+
+  /** Adds a sample, and drops those that are older than {@code keptMillis}. */
+  public OffsetLog with(History master, long at, long keptMillis) {
+    List<Sample> kept = new ArrayList<>(stream.equals(master.id()) ? samples : List.of());
+    kept.removeIf(sample -> sample.at < at - keptMillis);
+    if (kept.isEmpty() || at - kept.get(kept.size() - 1).at >= keptMillis / MOST_SAMPLES) {
+      kept.add(new Sample(at, master.offset()));
+    }
+    return new OffsetLog(master.id(), kept);
+  }
+
+  /** The latest moment up to which a replica is known to have all writes; empty if none is kept. */
+  public OptionalLong completeUntil(String replicaStream, long replicaOffset) {
+    return samples.stream()
+        .filter(sample -> stream.equals(replicaStream) && sample.offset <= replicaOffset)
+        .mapToLong(Sample::at)
+        .max();
+  }
+}
