@@ -37,6 +37,9 @@ public final class DataServer extends Host {
   private boolean wasRestarted;
   private long startedAt;
   private boolean lacksData;
+  private boolean isFlushed;
+  private boolean wasReconfigured;
+  SyncFault syncFault = SyncFault.NONE;
   private final Set<String> forgottenStreams = new HashSet<>();
   private Optional<Endpoint> follows;
   private Dataset data;
@@ -120,6 +123,39 @@ public final class DataServer extends Host {
     follows = Optional.of(new Endpoint("10.9.9.9", 1));
   }
 
+  /** What goes wrong with a replica's full syncs. */
+  public enum SyncFault {
+    NONE,
+    /** The transfer never ends; the replica keeps its old data. */
+    ENDLESS,
+    /** The replica flushes and then cannot load the dump, as that of a newer Redis. */
+    UNLOADABLE
+  }
+
+  /** With a fault, the link breaks and only a full sync could restore it. */
+  public void failSyncs(SyncFault fault) {
+    syncFault = fault;
+    if (fault != SyncFault.NONE && !isPrimary()) {
+      replication.stopFollowing();
+    }
+  }
+
+  /** Like Redis, it goes on reporting the replication ID and offset of the data that it dropped. */
+  void flush() {
+    replace(Dataset.empty(data.stream(), data.offset()));
+    isFlushed = true;
+  }
+
+  /** Whether it flushed for a full sync that it has not completed since. */
+  public boolean isFlushed() {
+    return isFlushed;
+  }
+
+  /** Whether its role or its master was ever changed. */
+  public boolean wasReconfigured() {
+    return wasReconfigured;
+  }
+
   /** What is in the file that a server finds when it starts. */
   public enum Start {
     /** All that it had. */
@@ -157,7 +193,9 @@ public final class DataServer extends Host {
   }
 
   /** Comes back as what its configuration says: what it was when it died. */
-  public void restart(Start with) {
+  public void restart(Start wanted) {
+    Start with = isFlushed && wanted == Start.DATA ? Start.OLD : wanted; // A flush saves nothing.
+    isFlushed = false;
     start();
     world.journal.note(this, "has " + with);
     runId = world.newId();
@@ -201,6 +239,7 @@ public final class DataServer extends Host {
     Dataset before = data;
     participant.leaveHistory();
     data = by;
+    isFlushed = false;
     replaced(before, Observer.Discard.RESYNC);
   }
 
@@ -226,7 +265,7 @@ public final class DataServer extends Host {
       return;
     }
     crons++;
-    if (crons % SNAPSHOT_CRONS == 0) {
+    if (crons % SNAPSHOT_CRONS == 0 && !isFlushed) {
       file = data.copy();
     }
     replication.cron(crons);
@@ -433,6 +472,8 @@ public final class DataServer extends Host {
       return;
     }
     follows = whom;
+    wasReconfigured = true;
+    isFlushed &= !promoted;
     lacksData = false;
     participant.stepDown();
     if (promoted) {
@@ -486,7 +527,9 @@ public final class DataServer extends Host {
         follows,
         replica ? Optional.of(replication.isUp()) : Optional.empty(),
         replica ? OptionalInt.of(priority) : OptionalInt.empty(),
-        replica ? OptionalLong.of(isNameless ? 0 : data.offset()) : OptionalLong.empty(),
+        replica
+            ? OptionalLong.of(isNameless || isFlushed ? 0 : data.offset())
+            : OptionalLong.empty(),
         Optional.empty(),
         false,
         Optional.of(history),

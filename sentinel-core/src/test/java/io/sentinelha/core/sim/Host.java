@@ -25,6 +25,7 @@ public abstract class Host {
   private final Queue<Runnable> heldBack = new ArrayDeque<>();
   private boolean alive = true;
   private boolean paused;
+  private boolean wasPaused;
   private boolean off;
   private int life;
 
@@ -113,7 +114,12 @@ public abstract class Host {
     if (alive) {
       world.journal.note(this, "hangs");
       paused = true;
+      wasPaused = true;
     }
+  }
+
+  public boolean wasPaused() {
+    return wasPaused;
   }
 
   public void resume() {

@@ -24,6 +24,7 @@ public abstract class Member extends Host {
 
   // The clock: local time passes at its own rate and may jump.
   private long clockFrom;
+  private boolean wasClockSetBack;
   private long clockBase;
   private int clockDrift;
 
@@ -87,6 +88,11 @@ public abstract class Member extends Host {
     world.journal.note(this, "clock jumps by " + millis + " ms");
     clockBase = localNow() + millis;
     clockFrom = world.scheduler.now();
+    wasClockSetBack |= millis < 0;
+  }
+
+  public final boolean wasClockSetBack() {
+    return wasClockSetBack;
   }
 
   /** From now on the clock gains this many milliseconds a second; negative to lose. */

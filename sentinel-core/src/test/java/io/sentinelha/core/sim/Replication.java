@@ -2,6 +2,7 @@ package io.sentinelha.core.sim;
 
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.sim.DataServer.SyncFault;
 import io.sentinelha.quorum.view.Position;
 import io.sentinelha.quorum.view.View;
 import java.util.ArrayList;
@@ -373,7 +374,10 @@ final class Replication {
       world().scheduler.in(world().network.latency(), () -> its.closedByPrimary(number));
       return;
     }
-    boolean partial = me.data().continues(replica.data(), world().backlog());
+    boolean partial =
+        replica.syncFault == SyncFault.NONE
+            && !replica.isFlushed()
+            && me.data().continues(replica.data(), world().backlog());
     Follower follower = new Follower(number, now());
     follower.isAdmitted =
         me.isLeading() && replica.isSynchronous() && !replica.participant.isOldRelease;
@@ -429,8 +433,13 @@ final class Replication {
             down();
             return;
           }
-          me.replace(copy);
-          up(source);
+          if (me.syncFault == SyncFault.UNLOADABLE) {
+            me.flush();
+            down();
+          } else if (me.syncFault == SyncFault.NONE) {
+            me.replace(copy);
+            up(source);
+          }
         });
   }
 

@@ -180,7 +180,7 @@ public final class World {
     return 1L + random.nextInt(spread > 0 ? spread : diskSpread);
   }
 
-  long replicationTimeout() {
+  public long replicationTimeout() {
     return replicationTimeout;
   }
 

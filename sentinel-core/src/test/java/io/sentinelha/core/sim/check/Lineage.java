@@ -75,7 +75,7 @@ public final class Lineage implements Observer {
     }
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address)
-          && isUsable(leader, other)
+          && isUsable(leader, primary, other)
           && !goesOnFrom(report, leader, other.address())
           && !hasLess(leader, other.address(), report, lost)
           && isBetter(leader, other.address(), lost, foreign && !continues(lost, report))) {
@@ -168,14 +168,16 @@ public final class Lineage implements Observer {
   }
 
   /** Well within what the rules of selection ask for, so that nothing is a matter of moments. */
-  static boolean isUsable(Supervisor leader, NodeView node) {
+  static boolean isUsable(Supervisor leader, PrimaryView primary, NodeView node) {
     long now = leader.localNow();
     return !node.isDown()
         && node.link().connected()
         && now - node.link().lastValidReply() <= RECENT_MILLIS
         && node.infoAt() >= 0
         && now - node.infoAt() <= RECENT_MILLIS
-        && node.priority() > 0;
+        && node.priority() > 0
+        && node.keys().orElse(1) > 0
+        && !primary.eligibilityOf(node).inFullSync();
   }
 
   /** Synchronised, and of the lost primary's stream, or at least akin where the chosen is not. */

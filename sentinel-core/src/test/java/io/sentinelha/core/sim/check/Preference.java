@@ -59,15 +59,16 @@ public final class Preference implements Observer {
       return;
     }
     for (NodeView other : primary.replicas()) {
-      if (!other.address().equals(chosen.address) && Lineage.isUsable(leader, other)) {
+      if (!other.address().equals(chosen.address) && Lineage.isUsable(leader, primary, other)) {
         world
             .server(other.address())
             .filter(node -> isLinkedLately(leader, primary, node))
             .flatMap(node -> report(leader, primary, node))
             .filter(r -> r.data.equals(chosenReport.data))
             // LossWindow checks by how much a priority may outweigh an offset.
-.filter(r -> r.offset >= chosenReport.offset || !primary.eligibilityOf(other).isLagging())
-// A planned failover does not give up writes for a priority.
+            .filter(
+                r -> r.offset >= chosenReport.offset || !primary.eligibilityOf(other).isLagging())
+            // A planned failover does not give up writes for a priority.
             .filter(
                 r -> r.offset >= chosenReport.offset || !(primary.forced() || mayCatchUp(other)))
             .ifPresent(r -> compare(leader + " chose " + chosen, chosenReport, other, r));

@@ -73,7 +73,10 @@ public record Plan(
             .withRefusedDownAfterMillis(pick(random, 0, 0, 300))
             .withGuard(random.nextInt(4) == 0 ? new Guard(1, pick(random, 2, 3, 10)) : Guard.OFF);
     PrimarySettings settings =
-        isLossless(seed) ? drawn.withWriteSafety(WriteSafety.LOSSLESS) : drawn;
+        isLossless(seed)
+            ? drawn.withWriteSafety(WriteSafety.LOSSLESS)
+            : drawn.withPriorityMaxLagMillis(
+                pick(new SplittableRandom(~seed), 1_000, 2_000, 5_000));
     return new Plan(
         supervisors,
         quorum,
@@ -90,6 +93,9 @@ public record Plan(
 
   /** In so many worlds, one has somebody who orders switchovers amid all that. */
   private static final int SEEDS_PER_OPERATOR = 4;
+
+  /** In so many runs below lossless, one has a {@link BadReplica}. */
+  private static final int SEEDS_PER_BAD_REPLICA = 3;
 
   /** In so many worlds, one promises that no acknowledged write is lost. */
   private static final int SEEDS_PER_PROMISE = 5;
@@ -233,6 +239,9 @@ public record Plan(
     }
     if (losesADisk(world.seed)) {
       Amnesia.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
+    }
+    if (!settings.isLossless() && world.seed % SEEDS_PER_BAD_REPLICA == 0) {
+      BadReplica.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
     }
     return storm;
   }

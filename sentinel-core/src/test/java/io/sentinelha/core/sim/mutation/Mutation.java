@@ -1,5 +1,6 @@
 package io.sentinelha.core.sim.mutation;
 
+import io.sentinelha.core.sim.check.LossWindow;
 import io.sentinelha.core.sim.fault.Plan;
 import java.util.List;
 
@@ -291,6 +292,24 @@ record Mutation(
               "failover.ReplicaSelection",
               "ReplicaData::isForeign,",
               "(r, c) -> false,"),
+          engine(
+              "empty replica eligible",
+              LossWindow.RULE,
+              "failover.ReplicaSelection",
+              "ReplicaData::isWronglyEmpty,",
+              "(r, c) -> false,"),
+          engine(
+              "replica in a full sync eligible",
+              LossWindow.RULE,
+              "failover.ReplicaSelection",
+              "ReplicaData::awaitsFullSync,",
+              "(r, c) -> false,"),
+          engine(
+              "priority of a lagging replica counts",
+              LossWindow.RULE,
+              "failover.ReplicaData",
+              "return !isCurrent(r, c)",
+              "return r.offset() < 0"),
           engine(
               "priority 0 eligible",
               "a replica of priority 0 is not promoted",

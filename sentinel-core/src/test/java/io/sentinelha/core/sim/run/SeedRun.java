@@ -6,6 +6,7 @@ import io.sentinelha.core.sim.check.Agreement;
 import io.sentinelha.core.sim.check.Leadership;
 import io.sentinelha.core.sim.check.Ledger;
 import io.sentinelha.core.sim.check.Lineage;
+import io.sentinelha.core.sim.check.LossWindow;
 import io.sentinelha.core.sim.check.PausedWrites;
 import io.sentinelha.core.sim.check.Preference;
 import io.sentinelha.core.sim.check.Promises;
@@ -45,6 +46,7 @@ public final class SeedRun {
     world.observe(new Agreement(world, plan.quorum(), Plan.LONGEST_FAULT_MILLIS));
     world.observe(new Lineage(world));
     world.observe(new Preference(world));
+    world.observe(new LossWindow(world));
     world.observe(new PausedWrites(world));
     world.observe(ledger);
   }

@@ -1,0 +1,107 @@
+package io.sentinelha.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.sim.DataServer.SyncFault;
+import io.sentinelha.core.sim.check.LossWindow;
+import io.sentinelha.core.whatif.Forecast;
+import io.sentinelha.core.whatif.WhatIf;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Empty, syncing and lagging replicas of stock servers: status, what-if and the failover agree. */
+final class ReplicaChoiceTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(5_000).withFailoverTimeoutMillis(60_000);
+
+  private static World group(int replicas, PrimarySettings settings) {
+    World world = World.of(1, 3, replicas, settings);
+    world.observe(new LossWindow(world));
+    world.replicate(60_000, 300, 1_000);
+    world.addClient(World.PRIMARY, true, 200);
+    world.until("the supervisors have met", world::isAcquainted, 30_000);
+    world.run(12_000);
+    return world;
+  }
+
+  private static Forecast whatIf(World world) {
+    Supervisor asked = world.supervisor(1);
+    return WhatIf.of(asked.view(), World.PRIMARY, asked.localNow()).orElseThrow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UNLOADABLE, false, empty",
+    "UNLOADABLE, true, empty",
+    "ENDLESS, false, its full sync is unfinished"
+  })
+  void aMasterThatIsDownForSecondsKeepsItsData(SyncFault fault, boolean upgraded, String reason) {
+    World world = group(1, SETTINGS);
+    DataServer master = world.data(1);
+    world.data(2).failSyncs(fault);
+    if (upgraded) {
+      master.kill();
+      master.restart();
+    }
+    world.run(12_000);
+    PrimaryView status = world.supervisor(1).primary(World.PRIMARY);
+    String exclusion = status.eligibilityOf(status.replicas().get(0)).exclusion().orElse("");
+    assertThat(exclusion).startsWith(reason);
+    assertThat(status.promotable()).isZero();
+    assertThat(whatIf(world).replicas().get(0).reason()).isEqualTo(exclusion);
+
+    long writes = master.data().writes();
+    master.kill();
+    world.run(20_000);
+    master.restart();
+    world.run(20_000);
+
+    assertThat(world.allName(master)).isTrue();
+    assertThat(master.data().writes()).isGreaterThan(writes);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNLOADABLE, false", "ENDLESS, true"})
+  void onlyAReplicaWithDataReplacesAMasterThatStaysAway(SyncFault fault, boolean isPromoted) {
+    World world = group(1, SETTINGS);
+    world.data(2).failSyncs(fault);
+    world.run(12_000);
+    world.data(1).kill();
+    world.run(55_000);
+    assertThat(world.data(2).isPrimary()).isFalse();
+    world.run(20_000);
+    assertThat(world.data(2).isPrimary()).isEqualTo(isPromoted);
+  }
+
+  @Test
+  void supervisorsThatNeverSawTheMasterDoNotPromoteAFlushedReplica() {
+    World world = group(1, SETTINGS);
+    world.data(2).failSyncs(SyncFault.UNLOADABLE);
+    world.run(3_000);
+    world.data(1).kill();
+    world.members().forEach(Member::kill);
+    world.members().forEach(Member::restart);
+    world.run(30_000);
+    assertThat(world.data(2).isPrimary()).isFalse();
+  }
+
+  /** The partitioned replica reports its link as up all the time. */
+  @ParameterizedTest
+  @CsvSource({"5000, 2000, 2", "5000, 30000, 3", "60000, 30000, 2"})
+  void priorityCountsOnlyWithinTheLagLimit(long limit, long partitionedMillis, int promoted) {
+    World world = group(2, SETTINGS.withPriorityMaxLagMillis(limit));
+    world.data(2).setPriority(1);
+    world.run(11_000);
+    world.network.cut(world.data(1), world.data(2));
+    world.run(partitionedMillis);
+    assertThat(whatIf(world).promoted()).contains(world.data(promoted).address);
+
+    world.data(1).kill();
+
+    world.until("the failover", () -> world.allName(world.data(promoted)), 10_000);
+  }
+}

@@ -1,0 +1,214 @@
+package io.sentinelha.core.sim.check;
+
+import io.sentinelha.core.engine.History;
+import io.sentinelha.core.engine.NodeInfo;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.sim.DataServer;
+import io.sentinelha.core.sim.Member;
+import io.sentinelha.core.sim.Observer;
+import io.sentinelha.core.sim.Supervisor;
+import io.sentinelha.core.sim.Violation;
+import io.sentinelha.core.sim.World;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * No node is told to discard data for a node that has less of the same history, except within the
+ * stated loss window. The window follows from what the leader knew when it selected the new master;
+ * what is discarded is read from the nodes' actual data. docs/testing.md lists the windows.
+ */
+public final class LossWindow implements Observer {
+
+  public static final String RULE = "no data is discarded for less, except within the loss window";
+
+  /** INFO counts whole seconds, servers act once a second, and clocks drift. */
+  private static final long SLACK_MILLIS = 3_000;
+
+  private static final long DOWN_AFTER_PERIODS = 10;
+
+  private final World world;
+  private final Map<Integer, Long> acceptedAt = new HashMap<>();
+
+  /** By selected replica and other node: the writes outside the window that only the other had. */
+  private final Map<DataServer, Map<DataServer, BitSet>> protectedWrites = new HashMap<>();
+
+  public LossWindow(World world) {
+    this.world = world;
+  }
+
+  @Override
+  public void accepted(int write, DataServer by) {
+    acceptedAt.put(write, world.scheduler.now());
+  }
+
+  @Override
+  public void announced(Member who, Notice notice) {
+    if (!notice.event().equals("+selected-slave") || !(who instanceof Supervisor leader)) {
+      return;
+    }
+    PrimaryView group = leader.primary(Words.group(notice));
+    if (group.settings().isLossless()) {
+      return; // Ledger allows no loss at all there.
+    }
+    DataServer chosen = world.server(Words.node(notice)).orElseThrow();
+    Selection selection = new Selection(leader, group, chosen);
+    Map<DataServer, BitSet> byNode = new HashMap<>();
+    for (DataServer other : world.dataOf(chosen.group)) {
+      BitSet writes = onlyOn(other, chosen);
+      long windowStart = selection.windowStart(other);
+      writes.stream()
+          .filter(w -> acceptedAt.get(w) >= windowStart)
+          .boxed()
+          .toList()
+          .forEach(writes::clear);
+      byNode.put(other, writes);
+    }
+    protectedWrites.put(chosen, byNode);
+  }
+
+  @Override
+  public void ordered(Member who, DataServer node, Request.ChangeRole order) {
+    Optional<DataServer> master = order.primary().flatMap(world::server);
+    if (master.isEmpty() || !master.get().isPrimary()) {
+      return;
+    }
+    BitSet lost = onlyOn(node, master.get());
+    lost.and(protectedWrites.getOrDefault(master.get(), Map.of()).getOrDefault(node, new BitSet()));
+    if (!lost.isEmpty()) {
+      throw new Violation(
+          world,
+          RULE,
+          who
+              + " tells "
+              + node
+              + " to drop "
+              + lost.cardinality()
+              + " writes, the first accepted at "
+              + acceptedAt.get(lost.nextSetBit(0))
+              + " ms: "
+              + master.get().describe());
+    }
+  }
+
+  private static BitSet onlyOn(DataServer node, DataServer other) {
+    BitSet writes = new BitSet();
+    BitSet others = new BitSet();
+    node.data().mark(writes);
+    other.data().mark(others);
+    writes.andNot(others);
+    return writes;
+  }
+
+  /** A leader's choice, at the moment at which it is made. */
+  private final class Selection {
+    private final Supervisor leader;
+    private final PrimaryView group;
+    private final PrimarySettings settings;
+    private final DataServer chosen;
+    private final DataServer master;
+    private final NodeInfo report;
+
+    Selection(Supervisor leader, PrimaryView group, DataServer chosen) {
+      this.leader = leader;
+      this.group = group;
+      this.settings = group.settings();
+      this.chosen = chosen;
+      this.master = world.server(group.node().address()).orElseThrow();
+      this.report = leader.reportOf(chosen).orElseThrow();
+    }
+
+    /** From when on the writes that only the other node has may be lost. */
+    long windowStart(DataServer other) {
+      if (isWronglyEmpty() || (other == master && isAheadOfItsFullSync())) {
+        return Long.MAX_VALUE;
+      }
+      if (!isLinkedReplica(chosen) || !hasMastersStream(other) || leader.wasClockSetBack()) {
+        return Long.MIN_VALUE; // Other histories, and restarts from old files: see Lineage.
+      }
+      long lastContact =
+          world.scheduler.now()
+              - age(group.node().link().lastValidReply())
+              - age(view(chosen).infoAt())
+              - SLACK_MILLIS;
+      long start = Long.MIN_VALUE;
+      // Otherwise the time since its link broke says nothing of the age of its data.
+      if (!chosen.wasPaused() && !chosen.wasReconfigured()) {
+        start =
+            lastContact
+                - DOWN_AFTER_PERIODS * settings.downAfterMillis()
+                - world.replicationTimeout();
+      }
+      if (other != master && wasBetterCandidate(other)) {
+        long infoPeriod = leader.view().periods().get(Period.INFO_PERIOD.wireName());
+        start = Math.max(start, lastContact - settings.priorityMaxLagMillis() - infoPeriod);
+      }
+      return start;
+    }
+
+    private boolean isWronglyEmpty() {
+      return report.keys().equals(OptionalLong.of(0))
+          && report.role().equals(Optional.of(Role.REPLICA))
+          && (chosen.isFlushed() || report.linkDownSeconds() < 0)
+          && leader.reportOf(master).filter(m -> m.keys().orElse(0) > 0).isPresent();
+    }
+
+    /** Whether the master, which may still come back, has what the chosen one was copying. */
+    private boolean isAheadOfItsFullSync() {
+      long awaited =
+          Math.max(
+              settings.failoverTimeoutMillis(), DOWN_AFTER_PERIODS * settings.downAfterMillis());
+      NodeView node = group.node();
+      return group.eligibilityOf(view(chosen)).inFullSync()
+          && !master.hasEverLostData()
+          && (!node.isDown()
+              || age(Math.min(node.downSince(), node.link().lastValidReply())) < awaited);
+    }
+
+    private boolean wasBetterCandidate(DataServer other) {
+      return group.replicas().stream().anyMatch(r -> r.address().equals(other.address))
+          && group.eligibilityOf(view(other)).exclusion().isEmpty()
+          && !other.wasRestarted()
+          && isLinkedReplica(other)
+          && view(other).offset() > view(chosen).offset();
+    }
+
+    private boolean isLinkedReplica(DataServer node) {
+      return hasMastersStream(node)
+          && leader
+              .reportOf(node)
+              .filter(r -> r.primary().equals(Optional.of(master.address)))
+              .filter(r -> r.linkDownSeconds() >= 0)
+              .isPresent();
+    }
+
+    /** Both by its last INFO and in fact. */
+    private boolean hasMastersStream(DataServer node) {
+      Optional<String> actual = Optional.of(node.data().stream());
+      return reportedStream(master).equals(actual) && reportedStream(node).equals(actual);
+    }
+
+    private Optional<String> reportedStream(DataServer node) {
+      return leader.reportOf(node).flatMap(NodeInfo::history).map(History::id);
+    }
+
+    private NodeView view(DataServer replica) {
+      return group.replicas().stream()
+          .filter(r -> r.address().equals(replica.address))
+          .findFirst()
+          .orElseThrow();
+    }
+
+    private long age(long moment) {
+      return Math.max(0, leader.localNow() - moment);
+    }
+  }
+}
