@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.status.Controls;
 import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.Precheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,11 @@ final class FixedSupervisor implements Overview, Controls {
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
     return CompletableFuture.completedFuture(Optional.of(Map.of("name", name)));
+  }
+
+  @Override
+  public CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary) {
+    return CompletableFuture.completedFuture(List.of());
   }
 
   @Override

@@ -159,6 +159,8 @@ final class FakeSupervisor implements AutoCloseable {
       }
     } else if (word.equals("sentinels")) {
       list(reply, past.peers().stream().map(FakeSupervisor::peer).toList());
+    } else if (word.equals("status")) {
+      reply.bulk("{\"masters\":[{\"address\":\"127.0.0.1:6379\"}]}");
     } else if (word.equals("whatif")) {
       forecast(reply);
     } else if (List.of("pause", "resume", "set").contains(word)) {

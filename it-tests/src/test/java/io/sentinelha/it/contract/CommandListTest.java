@@ -27,6 +27,7 @@ final class CommandListTest {
           "sentinel|history",
           "sentinel|explain",
           "sentinel|whatif",
+          "sentinel|precheck",
           "sentinel|status",
           "sentinel|cluster",
           "sentinel|switchover",

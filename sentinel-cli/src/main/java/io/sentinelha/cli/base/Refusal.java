@@ -9,6 +9,7 @@ public final class Refusal extends RuntimeException {
   public static final int UNREACHABLE = 4;
   public static final int IN_DOUBT = 6;
   public static final int NOT_LET_IN = 7;
+  public static final int NOT_REPLICATING = 8;
 
   private static final long serialVersionUID = 1L;
 

@@ -2,6 +2,8 @@ package io.sentinelha.cli.order;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Target;
+import io.sentinelha.cli.order.ReplicationChecks.Waiver;
+import io.sentinelha.core.engine.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,17 +24,21 @@ import picocli.CommandLine.Parameters;
           + " anything goes wrong before it is promoted, they go on as before. On a terminal it asks"
           + " first.",
       "",
+      "It refuses if a node could not replicate from the new master (masterauth, masteruser,"
+          + " tls-replication, RDB version), or if ACL users differ so that clients could be locked out.",
+      "",
       "Unless it is a bundled server with write-safety lossless, a master that hangs for longer than the"
           + " pause acknowledges the waiting writes when it wakes, and those are lost."
     },
     exitCodeList = {
-      "0:done: the new master takes writes, and the old one follows it",
+      "0:done: the new master takes writes, and the old one and the other replicas replicate from it",
       "1:refused or given up; the reason is on standard error. The old master stays one, unless it has failed",
       "2:wrong usage of the command line",
       "3:no master of that name is watched",
       "4:no supervisor answers at that address, or it went meanwhile: ask another where the master is",
       "6:the new master takes writes, but the old one does not answer: it may hang or be cut off",
-      "7:the supervisor wants a password, or another one"
+      "7:the supervisor wants a password, or another one",
+      "8:the new master takes writes, but a node does not replicate from it"
     },
     footer = {
       "  sentinel switchover mymaster",
@@ -52,34 +58,47 @@ public final class SwitchoverCommand extends ClientCommand {
       names = "--timeout",
       paramLabel = "MILLIS",
       description =
-          "For all of it (${DEFAULT-VALUE}). The replica has half of down-after-milliseconds"
+          "For the switch, and again for replication to resume (${DEFAULT-VALUE}). The replica has half of down-after-milliseconds"
               + " (0.5 to 5 s) to catch up, whatever this says.")
   private long timeout = 10_000;
+
+  @Option(
+      names = "--upgrade",
+      description =
+          "Accept that the old master cannot load the new master's dump, because you upgrade it"
+              + " next. All other checks apply.")
+  private boolean upgrade;
+
+  @Option(names = "--force", description = "Switch although a check fails.")
+  private boolean force;
 
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
   @Override
   public Integer call() {
-    List<String> order = new ArrayList<>(List.of("SWITCHOVER", name));
-    to.ifPresent(
-        place -> {
-          int colon = place.lastIndexOf(':');
-          if (colon < 1 || !place.substring(colon + 1).matches("[0-9]{1,5}")) {
-            throw new ParameterException(
-                spec.commandLine(), "--to must be HOST:PORT: got '" + place + "'");
-          }
-          order.addAll(
-              List.of(
-                  "TO",
-                  place.substring(0, colon).replace("[", "").replace("]", ""),
-                  place.substring(colon + 1)));
-        });
+    Optional<Endpoint> wanted = to.map(this::address);
     Handover handover = new Handover(target, name, out());
-    handover.propose(to.orElse("The best replica") + " takes over", yes);
+    ReplicationChecks checks =
+        new ReplicationChecks(
+            target, name, force ? Waiver.ALL : upgrade ? Waiver.UPGRADE : Waiver.NONE);
+    Optional<Endpoint> replica = checks.approve(wanted, spec.commandLine().getErr());
+    List<String> order = new ArrayList<>(List.of("SWITCHOVER", name));
+    replica.ifPresent(r -> order.addAll(List.of("TO", r.host(), Integer.toString(r.port()))));
+    handover.propose(
+        replica.map(Endpoint::toString).orElse("The best replica") + " takes over", yes);
     handover.carryOut("Switchover", () -> give(target, order, timeout));
     handover.verify();
+    checks.verify(timeout);
     return 0;
+  }
+
+  private Endpoint address(String text) {
+    return Endpoint.parse(text)
+        .orElseThrow(
+            () ->
+                new ParameterException(
+                    spec.commandLine(), "--to must be HOST:PORT: got '" + text + "'"));
   }
 
   /** Orders a switchover, and waits for its end. */

@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
+import io.sentinelha.cli.base.Json;
 import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.base.Target;

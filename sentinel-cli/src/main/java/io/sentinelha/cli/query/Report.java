@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Json;
 import io.sentinelha.cli.base.Target;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.sentinelha.cli.query;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Output;
+import io.sentinelha.cli.base.PrecheckItem;
 import io.sentinelha.cli.base.Session;
 import io.sentinelha.cli.base.VisibleWriter;
 import java.io.PrintWriter;
@@ -63,6 +64,12 @@ public final class WhatIfCommand extends ClientCommand {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
         Map<String, Object> forecast = fields(session.ask(List.of("WHATIF", master)).items());
         print(text, forecast);
+        List<PrecheckItem> precheck = PrecheckItem.ask(session, master);
+        if (!precheck.isEmpty()) {
+          text.println("  replication after a switch:");
+          precheck.forEach(item -> text.println("    " + item.text()));
+        }
+        forecast.put("precheck", precheck);
         forecasts.add(forecast);
       }
     }

@@ -30,6 +30,8 @@ final class HelpText {
           "    The state of all groups or of one, what is wrong and what to do, as JSON.",
           "WHATIF <name>",
           "    What would happen if the master died now: who would agree, which replica would win.",
+          "PRECHECK <name>",
+          "    What would keep nodes from replicating after a switch: logins, versions, ACL users.",
           "FAILOVER <name> [COORDINATED]",
           "    Promote a replica now, whatever the others think; COORDINATED: losing no write.",
           "SWITCHOVER <name> [TO <host> <port>] [TIMEOUT <ms>]",

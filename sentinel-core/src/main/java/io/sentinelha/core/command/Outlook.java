@@ -1,6 +1,7 @@
 package io.sentinelha.core.command;
 
 import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.Precheck;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 
-/** SENTINEL STATUS and SENTINEL WHATIF, whose replies wait for fresh reports of the nodes. */
+/** SENTINEL STATUS, WHATIF and PRECHECK, whose replies wait for the data nodes. */
 final class Outlook {
 
   private static final int NAME = 2;
@@ -46,6 +47,13 @@ final class Outlook {
             forecast.ifPresentOrElse(
                 fields -> write(reply, fields),
                 () -> reply.error(Inspection.NO_SUCH_PRIMARY.text())));
+  }
+
+  void precheck(Call call) {
+    answer(
+        call,
+        overview.precheck(Inspection.find(overview.view(), call)),
+        (reply, items) -> write(reply, items.stream().map(Precheck.Item::fields).toList()));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // A failure becomes the reply.

@@ -64,6 +64,7 @@ public final class SentinelCommands {
         .on("sentinel|slaves", inspection::replicas)
         .on("sentinel|sentinels", inspection::peers)
         .on("sentinel|ckquorum", inspection::checkQuorum)
+        .on("sentinel|precheck", outlook::precheck)
         .on("sentinel|whatif", outlook::whatIf)
         .on("sentinel|status", outlook::status)
         .on("sentinel|myid", inspection::myId)

@@ -61,6 +61,14 @@ final class Commands {
     list(answer -> {}, name, arguments);
   }
 
+  /** A command that the supervisor can do without: a refusal is an empty reply, and not logged. */
+  void query(List<String> words, Consumer<Optional<List<String>>> then) {
+    AsyncCommand<String, String, List<String>> command =
+        command(new TextList(), words.get(0), words.stream().skip(1).toArray(String[]::new));
+    command.onComplete((value, failure) -> then.accept(Optional.ofNullable(value)));
+    outbox.add(command);
+  }
+
   /** Listens to a channel; what is heard goes to the listeners of the connection. */
   void subscribe(String channel) {
     write(new PubSubOutput<>(CODEC), answer -> {}, "SUBSCRIBE", channel);
@@ -71,15 +79,19 @@ final class Commands {
       Consumer<Answer<T>> then,
       String name,
       String... arguments) {
+    AsyncCommand<String, String, T> command = command(output, name, arguments);
+    command.onComplete((value, failure) -> deliver(name, value, failure, then));
+    outbox.add(command);
+  }
+
+  private <T> AsyncCommand<String, String, T> command(
+      CommandOutput<String, String, T> output, String name, String... arguments) {
     CommandArgs<String, String> args = new CommandArgs<>(CODEC);
     for (String argument : arguments) {
       args.add(ByteText.toBytes(argument));
     }
     Keyword keyword = new Keyword(renamed.getOrDefault(name, name));
-    AsyncCommand<String, String, T> command =
-        new AsyncCommand<>(new Command<>(keyword, output, args));
-    command.onComplete((value, failure) -> deliver(name, value, failure, then));
-    outbox.add(command);
+    return new AsyncCommand<>(new Command<>(keyword, output, args));
   }
 
   /** Passes on what the other end said; a connection that broke is reported in another way. */

@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.Hello;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -214,6 +215,16 @@ final class Conversation {
     if (to != null && stage.get() == Stage.CONNECTED) {
       writer.write(to, request);
     }
+  }
+
+  /** Sends a query; false if there is no connection. */
+  boolean query(List<String> words, Consumer<Optional<List<String>>> then) {
+    Commands to = commands;
+    if (to == null || stage.get() != Stage.CONNECTED) {
+      return false;
+    }
+    to.query(words, then);
+    return true;
   }
 
   /** Ends the conversation by order: nobody is told. */

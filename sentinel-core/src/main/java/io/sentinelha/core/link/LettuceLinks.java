@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * block; outcomes are reported as events, from any thread. Failures are reported, not thrown.
  *
  * <p>One Lettuce client with one set of resources serves all links: no reconnecting, nothing queued
- * while disconnected, RESP2, and nothing is sent that the engine did not order.
+ * while disconnected, RESP2, and nothing is sent that the engine or an operator did not ask for.
  */
 public final class LettuceLinks implements AutoCloseable {
 
@@ -260,6 +260,22 @@ public final class LettuceLinks implements AutoCloseable {
     if (conversation != null && conversation.order().attempt() == order.attempt()) {
       conversation.send(order);
     }
+  }
+
+  /**
+   * Sends a read-only command to a data node for an operator. The reply bypasses the engine; it is
+   * empty if the node refuses or is not connected.
+   */
+  public void query(Endpoint node, List<String> words, Consumer<Optional<List<String>>> then) {
+    for (Conversation conversation : conversations.values()) {
+      Effect.Open order = conversation.order();
+      if (order.kind() == ChannelKind.COMMAND
+          && order.address().equals(node)
+          && conversation.query(words, then)) {
+        return;
+      }
+    }
+    then.accept(Optional.empty());
   }
 
   public void lookUp(Effect.LookUp order) {

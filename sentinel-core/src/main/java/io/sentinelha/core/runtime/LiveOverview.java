@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import io.sentinelha.core.history.FailoverHistory;
 import io.sentinelha.core.status.Overview;
+import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.ForecastFields;
 import io.sentinelha.core.whatif.WhatIf;
@@ -46,6 +47,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private final Consumer<Event> engine;
   private final FailoverHistory history;
   private final Supplier<StatusJson.Surroundings> surroundings;
+  private final Supplier<NodeProbe> probe;
   private final AtomicLong sweepsUntil = new AtomicLong();
   private final SideThread aside = new SideThread("what-if");
 
@@ -54,12 +56,14 @@ final class LiveOverview implements Overview, AutoCloseable {
       LongSupplier clock,
       Consumer<Event> engine,
       FailoverHistory history,
-      Supplier<StatusJson.Surroundings> surroundings) {
+      Supplier<StatusJson.Surroundings> surroundings,
+      Supplier<NodeProbe> probe) {
     this.view = view;
     this.clock = clock;
     this.engine = engine;
     this.history = history;
     this.surroundings = surroundings;
+    this.probe = probe;
   }
 
   @Override
@@ -97,6 +101,11 @@ final class LiveOverview implements Overview, AutoCloseable {
     return afterReports(
         isSweep ? List.of() : List.of(name),
         () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+  }
+
+  @Override
+  public CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary) {
+    return probe.get().precheck(primary);
   }
 
   private <T> CompletableFuture<T> afterReports(Collection<String> names, Supplier<T> answer) {

@@ -126,7 +126,8 @@ public final class Supervisor implements AutoCloseable {
             FailoverHistory.Bounds.DEFAULT);
     this.selfCheck = new SelfCheck(config, file.history().folder());
     this.overview =
-        new LiveOverview(this::view, clock::millis, this::post, history, this::surroundings);
+        new LiveOverview(
+            this::view, clock::millis, this::post, history, this::surroundings, this::probe);
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new Listener(config, commands(), group, observer);
@@ -322,6 +323,10 @@ public final class Supervisor implements AutoCloseable {
   /** What operators can order. */
   public Controls controls() {
     return new EngineControls(new EngineOrders());
+  }
+
+  private NodeProbe probe() {
+    return new NodeProbe(links, loop::execute);
   }
 
   private StatusJson.Surroundings surroundings() {

@@ -24,6 +24,9 @@ public interface Overview {
   /** The fields of a forecast, from fresh reports; empty when the primary is not watched. */
   CompletableFuture<Optional<Map<String, Object>>> forecast(String name);
 
+  /** Whether a group's nodes could replicate from each other, from their configuration now. */
+  CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary);
+
   /** Summaries of a primary's last failovers, the newest first. */
   List<Map<String, String>> history(String name, int count);
 

@@ -1,0 +1,56 @@
+package io.sentinelha.it.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.group.GroupSettings;
+import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.ServerProcess;
+import io.sentinelha.it.Cli;
+import io.sentinelha.it.Product;
+import io.sentinelha.resp.client.RespClient;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SwitchoverChecksTest {
+
+  private static final String PASSWORD = "for-servers";
+
+  @TempDir private Path folder;
+
+  @Test
+  void aMasterWithoutMasterauthIsReportedBeforeASwitchoverAndAfterAForcedOne() throws Exception {
+    ProcessGroup.Setup setup =
+        Product.group(
+            5_000,
+            List.of("sentinel auth-pass mymaster " + PASSWORD),
+            Optional.of(new GroupSettings.Secrets("for-supervisors", PASSWORD)));
+    try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
+      ServerProcess first = group.primary();
+      try (RespClient master = group.connect(first)) {
+        master.call("CONFIG", "SET", "masterauth", "");
+      }
+
+      expect(group, "doctor", 6, "-p " + first.port + " CONFIG SET masterauth PASSWORD");
+      expect(group, "what-if --json", 0, "it has no masterauth");
+      expect(group, "switchover mymaster", 1, "it has no masterauth");
+      assertThat(group.master()).isEqualTo(first);
+
+      expect(
+          group,
+          "switchover mymaster --force --timeout 3000",
+          8,
+          "has not started on 127.0.0.1:" + first.port + ".");
+      assertThat(group.master()).isNotEqualTo(first);
+    }
+  }
+
+  private void expect(ProcessGroup group, String line, int status, String text) throws Exception {
+    String login = " --pass for-supervisors -p " + group.supervisors().get(0).port;
+    Cli.Outcome outcome = Cli.run(folder, (line + login).split(" "));
+    assertThat(outcome.toString()).contains(text).doesNotContain(PASSWORD);
+    assertThat(outcome.status()).as(outcome.toString()).isEqualTo(status);
+  }
+}

@@ -1,0 +1,44 @@
+package io.sentinelha.cli.base;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One item of the reply to SENTINEL PRECHECK, which switchover, what-if and doctor all show.
+ *
+ * @param master the present or possible master that it is about; empty for the whole group
+ * @param node the node to change; empty for the whole group
+ * @param blocks whether a switchover to that master should be refused
+ */
+public record PrecheckItem(
+    String code, String master, String node, boolean blocks, String text, String remedy) {
+
+  /** Asks for a group's items. A supervisor that does not serve the command yields one item. */
+  public static List<PrecheckItem> ask(Session session, String name) {
+    try {
+      return session.ask(List.of("PRECHECK", name)).maps().stream().map(PrecheckItem::of).toList();
+    } catch (Refusal e) {
+      if (e.status() != Refusal.FAILED && e.status() != Refusal.NOT_LET_IN) {
+        throw e;
+      }
+      return List.of(
+          new PrecheckItem(
+              "unchecked",
+              "",
+              "",
+              false,
+              "versions and logins of the data nodes were not checked: " + e.text(),
+              "upgrade that supervisor, or give this user +sentinel|precheck"));
+    }
+  }
+
+  private static PrecheckItem of(Map<String, String> fields) {
+    return new PrecheckItem(
+        fields.getOrDefault("code", ""),
+        fields.getOrDefault("master", ""),
+        fields.getOrDefault("node", ""),
+        "yes".equals(fields.get("blocks")),
+        fields.getOrDefault("text", ""),
+        fields.getOrDefault("remedy", ""));
+  }
+}

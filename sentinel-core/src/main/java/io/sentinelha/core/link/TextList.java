@@ -1,0 +1,31 @@
+package io.sentinelha.core.link;
+
+import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.CommandOutput;
+import io.sentinelha.resp.ByteText;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A reply as a flat list of strings that may be passwords: no byte is lost, and none is logged. */
+final class TextList extends CommandOutput<String, String, List<String>> {
+
+  TextList() {
+    super(StringCodec.UTF8, new ArrayList<>());
+  }
+
+  @Override
+  public void set(@Nullable ByteBuffer buffer) {
+    byte[] bytes = new byte[buffer == null ? 0 : buffer.remaining()];
+    if (buffer != null) {
+      buffer.get(bytes);
+    }
+    output.add(ByteText.of(bytes));
+  }
+
+  @Override
+  public String toString() {
+    return "TextList";
+  }
+}

@@ -1,0 +1,57 @@
+package io.sentinelha.core.runtime;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.link.LettuceLinks;
+import io.sentinelha.core.status.NodeConfig;
+import io.sentinelha.core.status.Precheck;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Reads the configuration of a group's nodes for a {@link Precheck}, on the links that are open.
+ *
+ * @param engineThread writes the queries, so that none lands inside a transaction of the engine
+ */
+record NodeProbe(LettuceLinks links, Executor engineThread) {
+
+  private static final long TIMEOUT_MILLIS = 1_500;
+
+  CompletableFuture<List<Precheck.Item>> precheck(PrimaryView primary) {
+    List<NodeView> nodes =
+        Stream.concat(Stream.of(primary.node()), primary.replicas().stream()).toList();
+    // During a failover, clients are already sent to a node that is still listed as a replica.
+    boolean isPromoted = nodes.stream().anyMatch(n -> n.address().equals(primary.address()));
+    Endpoint master = isPromoted ? primary.address() : primary.node().address();
+    return all(nodes.stream().map(this::read).toList())
+        .thenApplyAsync(configs -> Precheck.of(primary.name(), master, configs));
+  }
+
+  private CompletableFuture<NodeConfig> read(NodeView node) {
+    return all(NodeConfig.QUERIES.stream().map(words -> query(node, words)).toList())
+        .thenApplyAsync(
+            replies ->
+                new NodeConfig(
+                    node.address(), node.isDown(), node.priority(), node.infoText(), replies));
+  }
+
+  private CompletableFuture<Optional<List<String>>> query(NodeView node, List<String> words) {
+    CompletableFuture<Optional<List<String>>> reply = new CompletableFuture<>();
+    if (node.isDown()) {
+      reply.complete(Optional.empty());
+    } else {
+      engineThread.execute(() -> links.query(node.address(), words, reply::complete));
+    }
+    return reply.completeOnTimeout(Optional.empty(), TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+        .thenApply(done -> parts.stream().map(CompletableFuture::join).toList());
+  }
+}

@@ -1,0 +1,68 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What decides whether a data node can replicate from another one. It holds secrets, so it lives
+ * for one check and never reaches the engine, the recorder or the log. An empty value is unknown.
+ */
+public final class NodeConfig {
+
+  /** What to ask a node; {@link #NodeConfig} takes the replies in this order. */
+  public static final List<List<String>> QUERIES =
+      List.of(
+          List.of("CONFIG", "GET", "masterauth"),
+          List.of("CONFIG", "GET", "masteruser"),
+          List.of("CONFIG", "GET", "tls-replication"),
+          List.of("ACL", "LIST"));
+
+  final Endpoint address;
+  final boolean isDown;
+  final boolean isPromotable;
+  final Optional<ServerVersion> version;
+  final Optional<String> masterAuth;
+  final Optional<String> masterUser;
+  final Optional<Boolean> usesTls;
+  final Optional<Map<String, AclUser>> users;
+
+  /**
+   * Reads a node's replies.
+   *
+   * @param info its last INFO
+   * @param replies to {@link #QUERIES}; empty where the node refused or did not answer
+   */
+  public NodeConfig(
+      Endpoint address,
+      boolean isDown,
+      int priority,
+      String info,
+      List<Optional<List<String>>> replies) {
+    this.address = address;
+    this.isDown = isDown;
+    this.isPromotable = !isDown && priority != 0;
+    this.version = ServerVersion.parse(info);
+    this.masterAuth = setting(replies.get(0));
+    this.masterUser = setting(replies.get(1));
+    this.usesTls = setting(replies.get(2)).map("yes"::equals);
+    this.users = replies.get(3).map(AclUser::parse).filter(all -> all.containsKey(AclUser.DEFAULT));
+  }
+
+  /**
+   * A server that lacks the directive answers with an empty list, and behaves as if it is unset.
+   */
+  private static Optional<String> setting(Optional<List<String>> reply) {
+    return reply.filter(pair -> pair.size() % 2 == 0).map(p -> p.isEmpty() ? "" : p.get(1));
+  }
+
+  /** The start of a command line that reaches this node. */
+  String redisCli() {
+    return "redis-cli -h " + address.host() + " -p " + address.port();
+  }
+
+  String withVersion() {
+    return address + version.map(v -> " (" + v + ")").orElse("");
+  }
+}

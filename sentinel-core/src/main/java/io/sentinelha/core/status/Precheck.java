@@ -1,0 +1,234 @@
+package io.sentinelha.core.status;
+
+import io.sentinelha.core.engine.Endpoint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds out, for the master and each replica that could replace it, whether the other nodes can
+ * replicate from it and clients can log in to it. No text contains a password or its hash.
+ */
+public final class Precheck {
+
+  /**
+   * One result.
+   *
+   * @param master the present or possible master that it is about; empty for the whole group
+   * @param node the node to change; empty for the whole group
+   * @param blocks whether a switchover to that master should be refused
+   */
+  public record Item(
+      String code,
+      Optional<Endpoint> master,
+      Optional<Endpoint> node,
+      boolean blocks,
+      String text,
+      String remedy) {
+
+    /** As in the reply to SENTINEL PRECHECK. */
+    public Map<String, String> fields() {
+      Map<String, String> fields = new LinkedHashMap<>();
+      fields.put("code", code);
+      fields.put("master", master.map(Endpoint::toString).orElse(""));
+      fields.put("node", node.map(Endpoint::toString).orElse(""));
+      fields.put("blocks", blocks ? "yes" : "no");
+      fields.put("text", text);
+      fields.put("remedy", remedy);
+      return fields;
+    }
+  }
+
+  private final List<Item> found = new ArrayList<>();
+
+  private Precheck() {}
+
+  /** Checks the group of this name; the master is one of all the nodes. */
+  public static List<Item> of(String name, Endpoint masterAddress, List<NodeConfig> all) {
+    Precheck check = new Precheck();
+    NodeConfig master =
+        all.stream().filter(n -> n.address.equals(masterAddress)).findFirst().orElseThrow();
+    List<NodeConfig> replicas = all.stream().filter(n -> !n.equals(master)).toList();
+    for (NodeConfig replica : replicas) {
+      check.dumpFormat(replica, master);
+      check.login(replica, master);
+    }
+    for (NodeConfig candidate : replicas.stream().filter(r -> r.isPromotable).toList()) {
+      for (NodeConfig node : all.stream().filter(n -> !n.equals(candidate)).toList()) {
+        check.dumpFormat(node, candidate);
+        check.login(node, candidate);
+        check.tls(node, candidate);
+      }
+      check.users(master, candidate);
+    }
+    if (!replicas.isEmpty()) {
+      all.forEach(check::unchecked);
+    }
+    UpgradeOrder.of(name, master, replicas).ifPresent(check.found::add);
+    return check.found;
+  }
+
+  /** A node that is down blocks nothing: it may be gone for good. */
+  private void cannotReplicate(
+      String code, NodeConfig node, NodeConfig master, String text, String remedy) {
+    found.add(
+        new Item(
+            code,
+            Optional.of(master.address),
+            Optional.of(node.address),
+            !node.isDown,
+            text,
+            remedy));
+  }
+
+  private void dumpFormat(NodeConfig node, NodeConfig master) {
+    if (node.version.isEmpty() || master.version.isEmpty()) {
+      return;
+    }
+    ServerVersion writer = master.version.get();
+    if (!node.version.get().loadsDumpOf(writer)) {
+      cannotReplicate(
+          "dump-format",
+          node,
+          master,
+          node.withVersion()
+              + (node.version.get().mayLoadDumpOf(writer) ? " may not" : " cannot")
+              + " load the dump of "
+              + master.withVersion()
+              + ", RDB version "
+              + writer.rdbVersion()
+              + (writer.isKnown() ? "" : " or later")
+              + ": a full sync can leave it empty",
+          "run " + writer + " on " + node.address + " too; 'sentinel doctor' gives the order");
+    }
+  }
+
+  private void login(NodeConfig node, NodeConfig master) {
+    if (node.masterAuth.isEmpty() || node.masterUser.isEmpty() || master.users.isEmpty()) {
+      return;
+    }
+    String password = node.masterAuth.get();
+    // Without masterauth a replica sends no AUTH, whatever its masteruser is.
+    boolean namesUser = !password.isEmpty() && !node.masterUser.get().isEmpty();
+    String name = namesUser ? node.masterUser.get() : AclUser.DEFAULT;
+    AclUser user = master.users.get().get(name);
+    String set = node.redisCli() + " CONFIG SET ";
+    String why;
+    String remedy;
+    if (user == null || !user.isEnabled()) {
+      why = "its masteruser '" + name + "' is missing or disabled there";
+      remedy =
+          namesUser
+              ? master.redisCli()
+                  + " ACL SETUSER "
+                  + name
+                  + " on '>PASSWORD' +psync +replconf +ping"
+              : set + "masteruser USER masterauth PASSWORD";
+    } else if (password.isEmpty() && user.needsPassword()) {
+      why = "it has no masterauth, and a password is required";
+      remedy = set + "masterauth PASSWORD";
+    } else if (!password.isEmpty() && !namesUser && !user.needsPassword()) {
+      why = "it has a masterauth, and AUTH fails where no password is set";
+      remedy = set + "masterauth ''";
+    } else if (!user.accepts(password)) {
+      why = "its masterauth is not a password of user '" + name + "' there";
+      remedy = set + "masterauth PASSWORD";
+    } else if (!user.mayReplicate()) {
+      why = "its masteruser '" + name + "' may not run PSYNC and REPLCONF there";
+      remedy = master.redisCli() + " ACL SETUSER " + name + " +psync +replconf +ping";
+    } else {
+      return;
+    }
+    cannotReplicate(
+        "replication-login",
+        node,
+        master,
+        node.address + " cannot replicate from " + master.address + ": " + why,
+        remedy + ", and the same in its configuration file");
+  }
+
+  /** A replica announces its TLS port if it has tls-replication, and else its plain port. */
+  private void tls(NodeConfig node, NodeConfig candidate) {
+    if (node.usesTls.isPresent()
+        && candidate.usesTls.isPresent()
+        && !node.usesTls.equals(candidate.usesTls)) {
+      cannotReplicate(
+          "replication-tls",
+          node,
+          candidate,
+          node.address
+              + " cannot replicate from "
+              + candidate.address
+              + ": tls-replication differs",
+          node.redisCli()
+              + " CONFIG SET tls-replication "
+              + (candidate.usesTls.get() ? "yes" : "no")
+              + ", and the same in its configuration file");
+    }
+  }
+
+  /** ACL users are not replicated. A difference blocks if it can lock out a present client. */
+  private void users(NodeConfig master, NodeConfig candidate) {
+    if (master.users.isEmpty() || candidate.users.isEmpty()) {
+      return;
+    }
+    boolean isSameSeries =
+        master.version.flatMap(v -> candidate.version.map(v::isSameSeries)).orElse(false);
+    TreeSet<String> names = new TreeSet<>(master.users.get().keySet());
+    names.addAll(candidate.users.get().keySet());
+    List<String> blocking = new ArrayList<>();
+    List<String> harmless = new ArrayList<>();
+    for (String name : names) {
+      AclUser now = master.users.get().get(name);
+      AclUser then = candidate.users.get().get(name);
+      if (now == null || !now.isEnabled()) {
+        if (then != null && then.isEnabled()) {
+          harmless.add("'" + name + "' is enabled only on the replica");
+        }
+      } else if (then == null || !then.isEnabled()) {
+        blocking.add("'" + name + "' is missing or disabled");
+      } else if (!then.acceptsLoginsOf(now)) {
+        blocking.add("'" + name + "' has other passwords");
+      } else if (!then.hasPatternsOf(now) || (isSameSeries && !then.hasCommandsOf(now))) {
+        blocking.add("'" + name + "' has other permissions");
+      } else if (!now.acceptsLoginsOf(then)) {
+        harmless.add("'" + name + "' has an additional password");
+      }
+    }
+    if (!blocking.isEmpty() || !harmless.isEmpty()) {
+      found.add(
+          new Item(
+              "acl-users",
+              Optional.of(candidate.address),
+              Optional.of(candidate.address),
+              !blocking.isEmpty(),
+              "ACL users on %s differ from those on the master %s: %s"
+                  .formatted(
+                      candidate.address,
+                      master.address,
+                      String.join(
+                          ", ", Stream.concat(blocking.stream(), harmless.stream()).toList())),
+              "compare %s ACL LIST with %s ACL LIST, and correct them with ACL SETUSER"
+                  .formatted(master.redisCli(), candidate.redisCli())));
+    }
+  }
+
+  private void unchecked(NodeConfig node) {
+    if (!node.isDown && (node.masterAuth.isEmpty() || node.users.isEmpty())) {
+      found.add(
+          new Item(
+              "unchecked",
+              Optional.empty(),
+              Optional.of(node.address),
+              false,
+              "logins on %s were not checked: it refused or did not answer %s"
+                  .formatted(node.address, node.users.isEmpty() ? "ACL LIST" : "CONFIG GET"),
+              "compare masterauth, masteruser and ACL LIST of all nodes yourself, or give the"
+                  + " supervisors' user +config|get +acl|list"));
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.sentinelha.core.status;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The product and release of a data node, and the RDB formats that it writes and loads.
+ *
+ * @param series major * 100 + minor; patch releases never change the format
+ */
+record ServerVersion(Product product, int series, String number) {
+
+  enum Product {
+    REDIS,
+    VALKEY,
+    BUNDLED
+  }
+
+  /** The order of an upgrade. */
+  static final Comparator<ServerVersion> OLDEST_FIRST =
+      Comparator.comparingInt(ServerVersion::rdbVersion)
+          .thenComparing(ServerVersion::product)
+          .thenComparingInt(ServerVersion::series);
+
+  private record Format(int sinceSeries, int rdbVersion) {}
+
+  /** RDB_VERSION in src/rdb.h of each product, the newest first. */
+  private static final List<Format> REDIS_FORMATS =
+      List.of(
+          new Format(808, 14),
+          new Format(806, 13),
+          new Format(704, 12),
+          new Format(702, 11),
+          new Format(700, 10),
+          new Format(500, 9),
+          new Format(400, 8),
+          new Format(0, 7));
+
+  private static final List<Format> VALKEY_FORMATS =
+      List.of(new Format(1000, 82), new Format(902, 81), new Format(900, 80), new Format(0, 11));
+
+  private static final int NEWEST_KNOWN_REDIS = 808;
+  private static final int NEWEST_KNOWN_VALKEY = 1000;
+
+  /**
+   * Redis and Valkey share the formats up to this one, and load none of each other's later ones.
+   */
+  private static final int LAST_SHARED_FORMAT = 11;
+
+  private static final int BUNDLED_WRITES = 10;
+  private static final List<Integer> BUNDLED_LOADS_ABOVE_SHARED = List.of(12, 13, 14, 80, 81);
+
+  private static final Pattern REDIS = versionLine("redis_version");
+  private static final Pattern VALKEY = versionLine("valkey_version");
+
+  private static Pattern versionLine(String field) {
+    return Pattern.compile("(?m)^" + field + ":((\\d{1,3})\\.(\\d{1,3})\\.\\d{1,3})");
+  }
+
+  /** Reads an INFO reply. Valkey and the bundled server report a redis_version as well. */
+  static Optional<ServerVersion> parse(String info) {
+    Product other = info.contains("atomicvar_api:java") ? Product.BUNDLED : Product.REDIS;
+    return find(VALKEY, info, Product.VALKEY).or(() -> find(REDIS, info, other));
+  }
+
+  private static Optional<ServerVersion> find(Pattern line, String info, Product product) {
+    Matcher found = line.matcher(info);
+    if (!found.find()) {
+      return Optional.empty();
+    }
+    int series = Integer.parseInt(found.group(2)) * 100 + Integer.parseInt(found.group(3));
+    return Optional.of(new ServerVersion(product, series, found.group(1)));
+  }
+
+  /** The format of its dumps; for a release that is newer than the tables, a lower bound. */
+  int rdbVersion() {
+    if (product == Product.BUNDLED) {
+      return BUNDLED_WRITES;
+    }
+    return (product == Product.VALKEY ? VALKEY_FORMATS : REDIS_FORMATS)
+        .stream().filter(f -> series >= f.sinceSeries).findFirst().orElseThrow().rdbVersion;
+  }
+
+  boolean isKnown() {
+    return series <= (product == Product.VALKEY ? NEWEST_KNOWN_VALKEY : NEWEST_KNOWN_REDIS);
+  }
+
+  boolean isSameSeries(ServerVersion other) {
+    return product == other.product && series == other.series;
+  }
+
+  /**
+   * Whether it can load every full sync of this master. An unknown release may have a new format.
+   */
+  boolean loadsDumpOf(ServerVersion master) {
+    if (product == master.product && series >= master.series) {
+      return true;
+    }
+    int format = master.rdbVersion();
+    if (product == Product.BUNDLED) {
+      return master.isKnown()
+          && (format <= LAST_SHARED_FORMAT || BUNDLED_LOADS_ABOVE_SHARED.contains(format));
+    }
+    return master.isKnown()
+        && format <= rdbVersion()
+        && (format <= LAST_SHARED_FORMAT || product == master.product);
+  }
+
+  /**
+   * Whether a dump that {@link #loadsDumpOf} rejects might load all the same: the release is
+   * unknown, or it is a Valkey, which falls back to the shared format if the data and the kind of
+   * sync allow.
+   */
+  boolean mayLoadDumpOf(ServerVersion master) {
+    return master.product == Product.VALKEY
+        ? rdbVersion() >= LAST_SHARED_FORMAT
+        : !master.isKnown() && product != Product.VALKEY && rdbVersion() >= master.rdbVersion();
+  }
+
+  @Override
+  public String toString() {
+    return switch (product) {
+      case REDIS -> "Redis " + number;
+      case VALKEY -> "Valkey " + number;
+      case BUNDLED -> "the bundled server";
+    };
+  }
+}

@@ -1,0 +1,73 @@
+package io.sentinelha.core.status;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The remaining steps of a rolling upgrade: replicas first, since newer servers load older dumps.
+ */
+final class UpgradeOrder {
+
+  private UpgradeOrder() {}
+
+  /** Empty unless Redis or Valkey runs in more than one release series. */
+  static Optional<Precheck.Item> of(String name, NodeConfig master, List<NodeConfig> replicas) {
+    List<NodeConfig> stock =
+        Stream.concat(Stream.of(master), replicas.stream())
+            .filter(
+                n -> n.version.isPresent() && version(n).product() != ServerVersion.Product.BUNDLED)
+            .toList();
+    Optional<ServerVersion> newest =
+        stock.stream().map(UpgradeOrder::version).max(ServerVersion.OLDEST_FIRST);
+    List<NodeConfig> older =
+        stock.stream().filter(n -> !version(n).isSameSeries(newest.orElseThrow())).toList();
+    if (older.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Precheck.Item(
+            "mixed-versions",
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            "the data nodes run different versions: "
+                + stock.stream().map(NodeConfig::withVersion).collect(Collectors.joining(", ")),
+            steps(name, master, replicas, older, newest.orElseThrow())));
+  }
+
+  private static String steps(
+      String name,
+      NodeConfig master,
+      List<NodeConfig> replicas,
+      List<NodeConfig> older,
+      ServerVersion newest) {
+    boolean isMasterOlder = older.contains(master);
+    if (isMasterOlder && !newest.loadsDumpOf(version(master))) {
+      return "there is no rolling upgrade from %s to %s: run %s on every node"
+          .formatted(version(master), newest, version(master));
+    }
+    List<String> steps = new ArrayList<>();
+    replicas.stream()
+        .filter(older::contains)
+        .forEach(r -> steps.add("upgrade replica " + r.address + " and wait until it is in sync"));
+    if (isMasterOlder) {
+      String to =
+          replicas.stream()
+              .filter(r -> r.isPromotable)
+              .min(Comparator.comparing(older::contains))
+              .map(r -> " --to " + r.address)
+              .orElse("");
+      steps.add("sentinel switchover " + name + to + " --upgrade");
+      steps.add("upgrade " + master.address + " at once");
+    }
+    return "upgrade to " + newest + " in this order: " + String.join("; ", steps);
+  }
+
+  private static ServerVersion version(NodeConfig node) {
+    return node.version.orElseThrow();
+  }
+}
