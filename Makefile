@@ -3,7 +3,7 @@
 .PHONY: help build fmt check test it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
-.PHONY: history-check upgrade-check
+.PHONY: history-check upgrade-check server-upgrade-check
 
 MVN ?= mvn -B
 ROUNDS ?= 10
@@ -14,7 +14,7 @@ KILLS ?= 100
 STATE ?= /tmp/sentinel-ha
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "%-18s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "%-20s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 build: ## compile everything and make sentinel-cli/target/sentinel.jar, without tests
 	$(MVN) package -DskipTests
@@ -61,6 +61,9 @@ history-check: ## clients' histories under faults: MINUTES (30), SEED (1), LEVEL
 
 upgrade-check: ## rolling upgrades under writes from the launcher OLD (default: a build of fba73d48); ARGS
 	bin/checker upgrade --old "$(or $(OLD),$$(bin/checker build fba73d48))" $(ARGS)
+
+server-upgrade-check: ## rolling upgrades from redis-server to the server NEWER, with a master crash at each step; ARGS
+	bin/checker server-upgrade "$(NEWER)" $(ARGS)
 
 demo: ## one failover on this machine, with figures
 	bin/sentinel demo

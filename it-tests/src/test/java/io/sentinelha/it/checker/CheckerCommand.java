@@ -17,6 +17,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -60,6 +61,8 @@ public final class CheckerCommand {
         new CommandLine(new CheckerCommand())
             .registerConverter(ScheduleName.class, text -> ScheduleName.valueOf(constantName(text)))
             .registerConverter(UpgradeOrder.class, text -> UpgradeOrder.valueOf(constantName(text)))
+            .registerConverter(
+                ServerUpgrade.Order.class, text -> ServerUpgrade.Order.valueOf(constantName(text)))
             .setCaseInsensitiveEnumValuesAllowed(true)
             .execute(args));
   }
@@ -158,6 +161,57 @@ public final class CheckerCommand {
     return failed == 0 ? 0 : 1;
   }
 
+  @Command(
+      name = "server-upgrade",
+      description = "Upgrade Redis data nodes one at a time, with a master crash at each step.")
+  int serverUpgrade(
+      @Parameters(paramLabel = "NEWER_SERVER", description = "A redis-server or valkey-server.")
+          Path newer,
+      @Option(
+              names = "--order",
+              split = ",",
+              defaultValue = "replicas-first,master-first,early-switchover",
+              description = "The orders to run.")
+          List<ServerUpgrade.Order> orders,
+      @Option(
+              names = "--crash-after",
+              split = ",",
+              defaultValue = "0,1,2,3,4",
+              description = "One run per number: kill the master after that many steps.")
+          List<Integer> crashes)
+      throws IOException, InterruptedException {
+    requireExecutable(newer);
+    requireExecutable(launcher);
+    int runs = 0;
+    int failed = 0;
+    for (ServerUpgrade.Order order : orders) {
+      for (int step : crashes.stream().filter(n -> n >= 0 && n <= order.steps).toList()) {
+        String title = optionValue(order) + ", master killed after step " + step;
+        Scratch scratch = Scratch.create();
+        runs++;
+        try (ServerUpgrade upgrade = ServerUpgrade.start(launcher, newer, scratch.folder())) {
+          System.out.println(verdict(true) + ": " + title + ": " + upgrade.run(order, step));
+        } catch (IllegalStateException | IOException e) {
+          failed++;
+          System.out.printf(
+              "%s: %s: %s%nlogs are kept in %s%n",
+              verdict(false), title, e.getMessage(), scratch.folder());
+          continue;
+        }
+        if (keep) {
+          System.out.println("logs are kept in " + scratch.folder());
+        } else {
+          scratch.close();
+        }
+      }
+    }
+    requireUsage(runs > 0, "--crash-after names no step of these orders");
+    System.out.printf(
+        "%s: %d of %d rolling upgrades kept every key%n",
+        verdict(failed == 0), runs - failed, runs);
+    return failed == 0 ? 0 : 1;
+  }
+
   /** Executes one run, prints its progress and its summary line, and returns whether it passed. */
   private boolean check(
       String title, GroupSpec spec, FaultSchedule schedule, Duration recoveryLimit)
@@ -188,9 +242,13 @@ public final class CheckerCommand {
   }
 
   private Implementation release(Path path) {
+    requireExecutable(path);
+    return new SentinelHa(path);
+  }
+
+  private void requireExecutable(Path path) {
     requireUsage(
         Files.isRegularFile(path) && Files.isExecutable(path), path + " is not an executable file");
-    return new SentinelHa(path);
   }
 
   private void requireUsage(boolean condition, String message) {
