@@ -49,6 +49,19 @@ final class RewriteTest {
   }
 
   @Test
+  void theZoneIsShownInInfoAndCannotAddLinesThere() throws Exception {
+    Path file = Files.writeString(folder.resolve("redis.conf"), "port 0\navailability-zone a\n");
+    try (DataServer server = DataServer.start(ServerConfig.of(List.of(file.toString())), s -> {});
+        RawClient client = new RawClient(server.listen())) {
+      assertThat(client.call("CONFIG", "SET", "availability-zone", "b\r\nrole:x"))
+          .startsWith("-ERR");
+      assertThat(client.call("INFO", "server")).contains("\r\navailability_zone:a\r\n");
+    }
+    assertThat(rewritten("port 0\n", "CONFIG SET availability-zone b"))
+        .contains("availability-zone b");
+  }
+
+  @Test
   void whatIsRewrittenTwiceStaysAsItIs() throws Exception {
     String once = rewritten("port 0\ntimeout 3\ntimeout 4\n", "CONFIG SET requirepass a\"b");
     assertThat(once).startsWith("port 0\ntimeout 4\n# Gen").contains("requirepass \"a\\\"b\"\n");

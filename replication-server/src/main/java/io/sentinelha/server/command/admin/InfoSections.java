@@ -1,5 +1,6 @@
 package io.sentinelha.server.command.admin;
 
+import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
@@ -17,8 +18,10 @@ final class InfoSections {
 
   void register(Registry registry) {
     Engine engine = registry.engine();
+    TextSetting zone =
+        registry.setting(TextSetting.phrase("availability-zone", "", InfoSections::checkZone));
     registry
-        .info("Server", server(engine))
+        .info("Server", server(engine, zone))
         .info("Clients", clients(engine))
         .info("Memory", new InfoMemory(engine))
         .info("Stats", new InfoStats(engine))
@@ -31,7 +34,15 @@ final class InfoSections {
         .info("Keyspace", keyspace(engine));
   }
 
-  private static InfoLines server(Engine engine) {
+  /** A line break would add fields to INFO, and supervisors ignore the other names refused here. */
+  private static String checkZone(String name) {
+    if (name.chars().anyMatch(c -> c <= ' ' || c == ',' || c == 0x7f)) {
+      throw new IllegalArgumentException("a zone name must not contain blanks, commas or controls");
+    }
+    return name;
+  }
+
+  private static InfoLines server(Engine engine, TextSetting zone) {
     return line -> {
       long uptime = (engine.now() - engine.startedMillis()) / 1000;
       line.accept("redis_version", Engine.REDIS_VERSION);
@@ -64,6 +75,9 @@ final class InfoSections {
       line.accept("executable", ProcessHandle.current().info().command().orElse(""));
       line.accept("config_file", engine.configFile().path());
       line.accept("io_threads_active", 0);
+      if (!zone.value().isEmpty()) {
+        line.accept("availability_zone", zone.value());
+      }
       if (engine.ending().isPending()) {
         line.accept("shutdown_in_milliseconds", engine.ending().millisLeft());
       }
