@@ -108,7 +108,10 @@ final class StatusText {
           "supervisor",
           sight.supervisor(),
           isUp ? GREEN : RED,
-          "sees master " + sight.master().path("address").asText() + (isUp ? " up" : " DOWN"));
+          "sees master "
+              + sight.master().path("address").asText()
+              + (isUp ? " up" : " DOWN")
+              + inZone(sight.zone()));
     }
     for (JsonNode peer : master.path("supervisors")) {
       String address = peer.path("address").asText();
@@ -119,7 +122,7 @@ final class StatusText {
             "supervisor",
             address,
             isDown ? RED : YELLOW,
-            isDown ? "DOWN" : "no status: " + why.text());
+            (isDown ? "DOWN" : "no status: " + why.text()) + inZone(peer.path("zone").asText("")));
       }
     }
   }
@@ -128,18 +131,23 @@ final class StatusText {
     String role = node.path("role").asText();
     String address = node.path("address").asText();
     JsonNode lag = node.path("lagBytes");
+    String zone = inZone(node.path("zone").asText(""));
     switch (node.path("state").asText()) {
-      case "down" -> row(role, address, RED, "DOWN");
-      case "unlinked" -> row(role, address, YELLOW, "not replicating");
+      case "down" -> row(role, address, RED, "DOWN" + zone);
+      case "unlinked" -> row(role, address, YELLOW, "not replicating" + zone);
       default ->
           row(
               role,
               address,
               GREEN,
               lag.isNumber()
-                  ? "up, lag " + lag + " bytes, priority " + node.path("priority")
-                  : "up");
+                  ? "up, lag " + lag + " bytes, priority " + node.path("priority") + zone
+                  : "up" + zone);
     }
+  }
+
+  private static String inZone(String zone) {
+    return zone.isEmpty() ? "" : ", zone " + zone;
   }
 
   private void row(String role, String address, int colour, String state) {

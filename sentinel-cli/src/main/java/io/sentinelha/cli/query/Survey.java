@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record Survey(List<Report> reports, Map<String, Refusal> silent) {
 
   /** One master as one supervisor sees it. */
-  record Sight(String supervisor, JsonNode master) {}
+  record Sight(String supervisor, String zone, JsonNode master) {}
 
   /** Asks one supervisor, and then at once all that it knows. */
   static Survey of(Target first, Optional<String> master) {
@@ -65,7 +65,7 @@ record Survey(List<Report> reports, Map<String, Refusal> silent) {
     for (Report report : reports) {
       for (JsonNode master : report.masters()) {
         all.computeIfAbsent(master.path("name").asText(), name -> new ArrayList<>())
-            .add(new Sight(report.address(), master));
+            .add(new Sight(report.address(), report.status().path("zone").asText(""), master));
       }
     }
     all.values()

@@ -38,18 +38,27 @@ import picocli.CommandLine.Option;
     footer = {
       "  sentinel what-if -p 26379",
       "  sentinel what-if --master mymaster --json",
+      "  sentinel what-if --lose-zone eu-west-1a",
       "  sentinel what-if > /dev/null || echo 'somebody should look'"
     })
 public final class WhatIfCommand extends ClientCommand {
 
   private static final int WOULD_NOT = 5;
-  private static final List<String> GOOD = List.of("failover", "under-way");
+  private static final List<String> GOOD = List.of("failover", "under-way", "master-stays");
 
   @Option(
       names = {"-m", "--master"},
       paramLabel = "NAME",
       description = "The master's name (all).")
   private Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--lose-zone",
+      paramLabel = "ZONE",
+      description =
+          "Assume that all nodes and supervisors of this zone are lost instead."
+              + " The exit status is 0 if each master would take writes afterwards.")
+  private Optional<String> lostZone = Optional.empty();
 
   @Override
   public Integer call() {
@@ -62,7 +71,9 @@ public final class WhatIfCommand extends ClientCommand {
     List<Map<String, Object>> forecasts = new ArrayList<>();
     try (Session session = target.open()) {
       for (String master : name.map(List::of).orElseGet(target::masters)) {
-        Map<String, Object> forecast = fields(session.ask(List.of("WHATIF", master)).items());
+        List<String> question = new ArrayList<>(List.of("WHATIF", master));
+        lostZone.ifPresent(zone -> question.addAll(List.of("LOSE-ZONE", zone)));
+        Map<String, Object> forecast = fields(session.ask(question).items());
         print(text, forecast);
         List<PrecheckItem> precheck = PrecheckItem.ask(session, master);
         if (!precheck.isEmpty()) {
@@ -102,6 +113,19 @@ public final class WhatIfCommand extends ClientCommand {
 
   private static void print(PrintWriter out, Map<String, Object> f) {
     out.println(text(f, "name") + " at " + address(f) + " " + text(f, "headline"));
+    if (f.containsKey("lost-zone")) {
+      printZoneLoss(out, f);
+      if (list(f, "sentinels").isEmpty() && list(f, "replicas").isEmpty()) {
+        out.println(
+            "  votes left: "
+                + text(f, "votes")
+                + " of "
+                + text(f, "voters")
+                + ", a failover needs "
+                + text(f, "votes-needed"));
+        return;
+      }
+    }
     String refused = text(f, "connection-refused-down-after-milliseconds");
     out.println(
         "  found down after "
@@ -131,6 +155,17 @@ public final class WhatIfCommand extends ClientCommand {
     out.println("  replicas:");
     for (Map<String, Object> r : list(f, "replicas")) {
       out.println("    " + address(r) + " " + text(r, "verdict") + ": " + text(r, "text"));
+    }
+  }
+
+  private static void printZoneLoss(PrintWriter out, Map<String, Object> f) {
+    String next = text(f, "promoted-zone");
+    out.println(
+        "  after the loss of zone "
+            + text(f, "lost-zone")
+            + (next.isEmpty() ? "" : "; the new master is in zone " + next));
+    if (!text(f, "without-zone").isEmpty()) {
+      out.println("  in no known zone, and assumed to survive: " + text(f, "without-zone"));
     }
   }
 

@@ -28,7 +28,7 @@ final class HelpText {
           "    All that this supervisor knows of one failover, as JSON; without id, of the last.",
           "STATUS [<name>]",
           "    The state of all groups or of one, what is wrong and what to do, as JSON.",
-          "WHATIF <name>",
+          "WHATIF <name> [LOSE-ZONE <zone>]",
           "    What would happen if the master died now: who would agree, which replica would win.",
           "PRECHECK <name>",
           "    What would keep nodes from replicating after a switch: logins, versions, ACL users.",

@@ -77,6 +77,10 @@ public final class InfoText {
     if (view.get().electorate().isPresent()) { // Others count it by Redis Sentinel's rules if not.
       lines.with("sentinelha_list", 1);
     }
+    String zone = view.get().identity().zone();
+    if (!zone.isEmpty()) { // Peers read it here, because a hello has no room for it.
+      lines.with("availability_zone", zone);
+    }
     return lines
         .with("redis_mode", "sentinel")
         .with("os", property("os.name") + " " + property("os.version") + " " + machine())

@@ -1,5 +1,7 @@
 package io.sentinelha.core.command;
 
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.core.status.Overview;
 import io.sentinelha.core.status.Precheck;
 import io.sentinelha.resp.CommandError;
@@ -9,6 +11,8 @@ import io.sentinelha.resp.server.Deferred;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -42,11 +46,33 @@ final class Outlook {
   void whatIf(Call call) {
     answer(
         call,
-        overview.forecast(name(call)),
+        call.args().count() == NAME + 1
+            ? overview.forecast(name(call))
+            : overview.forecastZoneLoss(name(call), lostZone(call)),
         (reply, forecast) ->
             forecast.ifPresentOrElse(
                 fields -> write(reply, fields),
                 () -> reply.error(Inspection.NO_SUCH_PRIMARY.text())));
+  }
+
+  /** A misspelt zone is refused, because losing it would look harmless. */
+  private String lostZone(Call call) {
+    if (call.args().count() != NAME + 3 || !call.args().is(NAME + 1, "lose-zone")) {
+      throw CommandError.of("ERR syntax error: SENTINEL WHATIF <name> [LOSE-ZONE <zone>]");
+    }
+    String zone = call.args().text(NAME + 2);
+    SupervisorView view = overview.view();
+    Set<String> known = new TreeSet<>(Set.of(view.identity().zone()));
+    view.primaries().values().forEach(primary -> known.addAll(primary.zones().values()));
+    known.remove("");
+    if (!known.contains(zone)) {
+      throw CommandError.of(
+          "ERR No node or supervisor is in zone '"
+              + TextRule.printable(zone)
+              + "'; known zones: "
+              + (known.isEmpty() ? "none" : String.join(", ", known)));
+    }
+    return zone;
   }
 
   void precheck(Call call) {

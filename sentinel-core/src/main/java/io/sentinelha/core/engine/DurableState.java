@@ -45,15 +45,27 @@ public record DurableState(
    *     {@code requirepass} is used by the shell
    * @param resolvesNames whether others may speak of a machine by its host name
    * @param announcesNames whether others are told the host names that are known, not addresses
+   * @param zone where this supervisor runs; empty if it is not configured
    */
   public record Identity(
       String announceIp,
       int announcePort,
       Credentials peerAuth,
       boolean resolvesNames,
-      boolean announcesNames) {
+      boolean announcesNames,
+      String zone) {
 
     public static final Identity DEFAULT = new Identity("", 0, Credentials.NONE);
+
+    /** One without a zone. */
+    public Identity(
+        String announceIp,
+        int announcePort,
+        Credentials peerAuth,
+        boolean resolvesNames,
+        boolean announcesNames) {
+      this(announceIp, announcePort, peerAuth, resolvesNames, announcesNames, "");
+    }
 
     /** One that deals in addresses alone. */
     public Identity(String announceIp, int announcePort, Credentials peerAuth) {

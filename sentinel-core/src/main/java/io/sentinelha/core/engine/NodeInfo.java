@@ -17,6 +17,7 @@ import java.util.OptionalLong;
  * The lines of a data node's INFO that matter here. A line that is missing is empty, so that the
  * receiver keeps what it knew; only the time since the replication link broke counts as zero.
  *
+ * @param zone its availability zone; empty if it reports none
  * @param replicas those that a primary says are attached to it
  * @param linkDownSeconds how long a replica has been without its primary; 0 when it is connected,
  *     -1 when it has not been connected since it started
@@ -45,6 +46,7 @@ import java.util.OptionalLong;
  */
 public record NodeInfo(
     Optional<String> runId,
+    String zone,
     Optional<Role> role,
     List<Endpoint> replicas,
     long linkDownSeconds,
@@ -82,6 +84,7 @@ public record NodeInfo(
   public NodeInfo withoutText() {
     return new NodeInfo(
         runId,
+        zone,
         role,
         replicas,
         linkDownSeconds,
@@ -117,6 +120,7 @@ public record NodeInfo(
   private static final class Parser {
     private final List<Endpoint> replicas = new ArrayList<>();
     private Optional<String> runId = Optional.empty();
+    private String zone = "";
     private Optional<Role> role = Optional.empty();
     private long linkDownSeconds;
     private Optional<String> primaryHost = Optional.empty();
@@ -156,6 +160,7 @@ public record NodeInfo(
       String value = line.substring(colon + 1);
       switch (key) {
         case "run_id" -> runId = Optional.of(value);
+        case "availability_zone" -> zone = TextRule.isId(value) ? value : "";
         case "role" -> role = roleOf(value);
         case "master_link_down_since_seconds" -> linkDownSeconds = number(value).orElse(0);
         case "master_replid" -> replId = Optional.of(value);
@@ -275,6 +280,7 @@ public record NodeInfo(
               id -> new History(id, replId2.orElse(""), offset.orElse(0), secondOffset.orElse(-1)));
       return new NodeInfo(
           runId,
+          zone,
           role,
           replicas,
           linkDownSeconds,

@@ -29,6 +29,7 @@ import java.util.Optional;
  *     for no such rule
  * @param writeSafety what is done beyond that for acknowledged writes
  * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
+ * @param zones where the nodes are, and where the master should be
  */
 public record PrimarySettings(
     int quorum,
@@ -46,7 +47,8 @@ public record PrimarySettings(
     boolean failsOverAtOnce,
     long failoverCooldownMillis,
     WriteSafety writeSafety,
-    long priorityMaxLagMillis) {
+    long priorityMaxLagMillis,
+    ZoneSettings zones) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
@@ -104,7 +106,8 @@ public record PrimarySettings(
         failsOverAtOnce,
         failoverCooldownMillis,
         writeSafety,
-        DEFAULT_PRIORITY_MAX_LAG_MILLIS);
+        DEFAULT_PRIORITY_MAX_LAG_MILLIS,
+        ZoneSettings.DEFAULT);
   }
 
   /** The defaults of Redis Sentinel. */
@@ -211,6 +214,10 @@ public record PrimarySettings(
     return copy(c -> c.writeSafety = value);
   }
 
+  public PrimarySettings withZones(ZoneSettings value) {
+    return copy(c -> c.zones = value);
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }
@@ -249,6 +256,7 @@ public record PrimarySettings(
     private long failoverCooldownMillis;
     private WriteSafety writeSafety;
     private long priorityMaxLagMillis;
+    private ZoneSettings zones;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -267,6 +275,7 @@ public record PrimarySettings(
       failoverCooldownMillis = from.failoverCooldownMillis;
       writeSafety = from.writeSafety;
       priorityMaxLagMillis = from.priorityMaxLagMillis;
+      zones = from.zones;
     }
 
     private PrimarySettings freeze() {
@@ -286,7 +295,8 @@ public record PrimarySettings(
           failsOverAtOnce,
           failoverCooldownMillis,
           writeSafety,
-          priorityMaxLagMillis);
+          priorityMaxLagMillis,
+          zones);
     }
   }
 }

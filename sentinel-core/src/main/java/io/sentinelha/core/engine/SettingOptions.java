@@ -95,10 +95,21 @@ public final class SettingOptions {
       case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
       case "write-safety" ->
           s.withWriteSafety(WriteSafety.of(value).orElseThrow(() -> invalid(name, value)));
+      case "zone-policy", "node-zones", "failback-node", "failback-zone", "failback-after" ->
+          s.withZones(zones(s.zones(), option, value));
       case "notification-script" -> s.withNotificationScript(value);
       case "client-reconfig-script" -> s.withReconfigScript(value);
       default -> throw unknown(name);
     };
+  }
+
+  private static ZoneSettings zones(ZoneSettings zones, String option, String value)
+      throws BadOption {
+    try {
+      return zones.with(option, value);
+    } catch (IllegalArgumentException e) {
+      throw new BadOption(invalid(option, value).text() + ": " + e.getMessage());
+    }
   }
 
   private static Map<String, String> renamed(

@@ -74,6 +74,7 @@ public record SupervisorView(
    * @param lastLoss what the last failover cost, or a restart without one
    * @param outage what was seen since it was found down; empty while it is not
    * @param eligibility of each replica, by its address
+   * @param zones of those nodes and peers whose zone is known
    */
   public record PrimaryView(
       String name,
@@ -91,7 +92,7 @@ public record SupervisorView(
       Optional<Restraint> restraint,
       Optional<Account.Loss> lastLoss,
       List<Account.Moment> outage,
-      Map<Endpoint, Eligibility> eligibility) {
+      Map<Endpoint, Eligibility> eligibility, Map<Endpoint, String> zones) {
 
     /** The released constructor. */
     public PrimaryView(
@@ -125,13 +126,17 @@ public record SupervisorView(
           peers,
           restraint,
           lastLoss,
-          outage,
-          Map.of());
+          outage, Map.of(), Map.of());
     }
 
     /** Whether a replica could replace the master. */
     public Eligibility eligibilityOf(NodeView replica) {
       return eligibility.getOrDefault(replica.address(), Eligibility.ELIGIBLE);
+}
+
+    /** The zone of a node or a peer; empty if it is not known. */
+    public String zoneOf(Endpoint nodeOrPeer) {
+      return zones.getOrDefault(nodeOrPeer, "");
     }
 
     /** Whether this supervisor is failing it over. */

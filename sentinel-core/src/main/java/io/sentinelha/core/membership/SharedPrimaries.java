@@ -62,6 +62,12 @@ final class SharedPrimaries {
         s.writeSafety() == none.writeSafety() ? "" : s.writeSafety().wireName());
     put(texts, name, "failover-pauses-writes", s.failsOverAtOnce() ? "no" : "");
     put(texts, name, "failover-cooldown", s.failoverCooldownMillis(), 0);
+    Map<String, String> standard = none.zones().options();
+    s.zones()
+        .options()
+        .forEach(
+            (option, value) ->
+                put(texts, name, option, value.equals(standard.get(option)) ? "" : value));
     put(texts, name, "auth-user", s.auth().user().orElse(""));
     put(texts, name, "auth-pass", s.auth().password().orElse(""));
     s.renamedCommands().forEach((from, to) -> put(texts, name, "rename-command " + from, to));

@@ -9,6 +9,7 @@ import io.sentinelha.core.status.Precheck;
 import io.sentinelha.core.status.StatusJson;
 import io.sentinelha.core.whatif.ForecastFields;
 import io.sentinelha.core.whatif.WhatIf;
+import io.sentinelha.core.whatif.ZoneLoss;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -93,14 +94,28 @@ final class LiveOverview implements Overview, AutoCloseable {
 
   @Override
   public CompletableFuture<Optional<Map<String, Object>>> forecast(String name) {
+    return forecast(name, () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+  }
+
+  private <T> CompletableFuture<T> forecast(String name, Supplier<T> answer) {
     // Waiting for reports would make a sweep over hundreds of primaries take minutes.
     long now = clock.getAsLong();
     boolean isSweep =
         now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
             && view().primaries().size() > MOST_REFRESHED;
-    return afterReports(
-        isSweep ? List.of() : List.of(name),
-        () -> WhatIf.of(view(), name, clock.getAsLong()).map(ForecastFields::of));
+    return afterReports(isSweep ? List.of() : List.of(name), answer);
+  }
+
+  @Override
+  public CompletableFuture<Optional<Map<String, Object>>> forecastZoneLoss(
+      String name, String zone) {
+    return forecast(
+        name,
+        () -> {
+          SupervisorView seen = view();
+          return Optional.ofNullable(seen.primaries().get(name))
+              .map(primary -> new ZoneLoss(seen, primary, zone, clock.getAsLong()).fields());
+        });
   }
 
   @Override

@@ -24,6 +24,12 @@ public interface Overview {
   /** The fields of a forecast, from fresh reports; empty when the primary is not watched. */
   CompletableFuture<Optional<Map<String, Object>>> forecast(String name);
 
+  /** The same for the loss of a zone; empty also from an implementation that knows no zones. */
+  default CompletableFuture<Optional<Map<String, Object>>> forecastZoneLoss(
+      String name, String zone) {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
   /** Whether a group's nodes could replicate from each other, from their configuration now. */
   CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary);
 

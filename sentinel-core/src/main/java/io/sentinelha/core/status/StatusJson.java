@@ -44,6 +44,7 @@ public final class StatusJson {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("apiVersion", "v1").put("kind", "SupervisorStatus");
     json.put("id", view.myId()).put("version", around.version());
+    json.put("zone", orNull(view.identity().zone()));
     json.put("timeMillis", around.wallMillis()).put("epoch", view.currentEpoch().value());
     status.findings(json, status.own(), around.findings());
     ArrayNode masters = json.putArray("masters");
@@ -83,12 +84,16 @@ public final class StatusJson {
     json.put("state", isReplaced ? "ok" : primary.status()).put("failover", primary.failover());
     json.put("epoch", primary.configEpoch().value());
     json.put("voters", voters).put("usable", view.checkQuorum(primary).usable());
-    json.putObject("settings")
+    ObjectNode settings = json.putObject("settings");
+    settings
         .put("quorum", primary.settings().quorum())
         .put("down-after-milliseconds", primary.settings().downAfterMillis())
         .put("failover-timeout", primary.settings().failoverTimeoutMillis())
         .put("write-safety", word(primary.settings().writeSafety()));
-    findings(json, Faults.of(view, primary, now), WeakSpots.of(primary, voters));
+    primary.settings().zones().options().forEach(settings::put);
+    List<Finding> weakSpots = new ArrayList<>(WeakSpots.of(primary, voters));
+    weakSpots.addAll(ZoneFindings.of(view, primary));
+    findings(json, Faults.of(view, primary, now), weakSpots);
     nodes(json.putArray("nodes"), primary);
     ArrayNode peers = json.putArray("supervisors");
     for (PeerView peer : primary.peers()) {
@@ -96,6 +101,7 @@ public final class StatusJson {
           .addObject()
           .put("id", peer.runId())
           .put("address", peer.address().toString())
+          .put("zone", orNull(primary.zoneOf(peer.address())))
           .put("state", peer.isDown() ? "down" : "ok")
           .put("findsMasterDown", peer.saysPrimaryIsDown());
     }
@@ -122,6 +128,7 @@ public final class StatusJson {
       String linked = isMaster || Roles.follows(primary, node) ? "ok" : "unlinked";
       json.addObject()
           .put("address", node.address().toString())
+          .put("zone", orNull(primary.zoneOf(node.address())))
           .put("role", isMaster ? "master" : "replica")
           .put("state", node.isDown() ? "down" : linked)
           .put("lagBytes", lags.get(node.address()))
@@ -143,6 +150,10 @@ public final class StatusJson {
                     .put("text", finding.text())
                     .put("forMillis", age(finding.since()))
                     .put("remedy", finding.remedy()));
+  }
+
+  private static @Nullable String orNull(String zone) {
+    return zone.isEmpty() ? null : zone;
   }
 
   private @Nullable Long age(long moment) {

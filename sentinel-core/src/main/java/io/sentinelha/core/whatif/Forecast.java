@@ -53,7 +53,11 @@ public record Forecast(
     NOT_IN_TIME("not-in-time"),
     PAUSED("paused"),
     UNDER_WAY("under-way"),
-    UNSAFE("unsafe");
+    UNSAFE("unsafe"),
+    // Only after the loss of a zone:
+    MASTER_STAYS("master-stays"),
+    WRITES_REFUSED("writes-refused"),
+    ZONE_UNKNOWN("zone-unknown");
 
     private final String word;
 
@@ -121,6 +125,13 @@ public record Forecast(
       case NOT_IN_TIME -> no + "it would not be done within the failover timeout";
       case PAUSED -> no + "failovers are held back (SENTINEL MASTER shows why and how long)";
       case UNDER_WAY -> "is being failed over now";
+      case MASTER_STAYS -> "would stay the master";
+      case WRITES_REFUSED ->
+          best()
+                  .map(to -> "would be failed over to " + to + ", which")
+                  .orElse("would stay the master, but")
+              + " would REFUSE writes: too few replicas would be left";
+      case ZONE_UNKNOWN -> "is in no known zone: set availability-zone on it, or node-zones";
     };
   }
 }

@@ -63,11 +63,11 @@ final class NodeActor implements Actor {
   }
 
   /** The master that dies. */
-  static NodeActor dead(PrimaryView primary) {
+  static NodeActor dead(PrimaryView primary, Event.Cause end) {
     NodeView node = primary.node();
     NodeActor actor =
         new NodeActor(
-            false, false, lastInfo(node, false), 0, node.address(), 0, Event.Cause.REFUSED);
+            false, false, lastInfo(node, false), 0, node.address(), 0, end);
     // An earlier offset, which only the current replicas have reached, stands in for the offset
     // log.
     actor.earlier =
@@ -86,6 +86,11 @@ final class NodeActor implements Actor {
         .filter(r -> r.history().map(History::id).equals(Optional.of(master.id())))
         .mapToLong(NodeView::offset)
         .reduce(master.offset(), Math::min);
+}
+
+/** A replica that becomes unreachable when the master dies. */
+static NodeActor lost(NodeView node, Endpoint master) {
+return new NodeActor(false, false, lastInfo(node, false), 0, master, 0, Event.Cause.UNREACHABLE);
   }
 
   /**
@@ -135,6 +140,7 @@ final class NodeActor implements Actor {
       boolean inFullSync) {
     return new NodeInfo(
         Optional.of(node.runId()),
+        "", // The copy has all zones in its settings.
         Optional.of(node.reportedRole()),
         List.of(), // All of them are known already.
         node.linkDownMillis() / MILLIS_PER_SECOND,
@@ -262,6 +268,7 @@ final class NodeActor implements Actor {
   private NodeInfo report(NodeInfo info, long now) {
     return new NodeInfo(
         info.runId(),
+        info.zone(),
         promoted ? Optional.of(Role.PRIMARY) : demotedFor.map(at -> Role.REPLICA).or(info::role),
         info.replicas(),
         demotedFor.isPresent() ? -1 : linkDownSeconds(info, now),

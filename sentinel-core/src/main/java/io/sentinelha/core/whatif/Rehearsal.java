@@ -8,10 +8,12 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.engine.ZoneSettings.NodeZone;
 import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -108,7 +111,12 @@ final class Rehearsal {
 
   private long awaitedMillis;
 
-  Rehearsal(SupervisorView view, PrimaryView primary, long liveNow) {
+  /**
+   * Prepares the copy.
+   *
+   * @param lost the nodes and peers that become unreachable at the same moment
+   */
+  Rehearsal(SupervisorView view, PrimaryView primary, Set<Endpoint> lost, long liveNow) {
     this.name = primary.name();
     this.downAfter = primary.settings().downAfterMillis();
     this.savingFails = view.savingFails();
@@ -118,10 +126,11 @@ final class Rehearsal {
     long infoPeriod = view.periods().getOrDefault(Period.INFO_PERIOD.wireName(), 10_000L);
     Endpoint dead = primary.node().address();
     Furthest furthest = Furthest.among(primary);
-    nodes.put(dead, NodeActor.dead(primary));
+    Event.Cause end = lost.contains(dead) ? Event.Cause.UNREACHABLE : Event.Cause.REFUSED;
+    nodes.put(dead, NodeActor.dead(primary, end));
     for (NodeView replica : primary.replicas()) {
       NodeActor actor =
-          NodeActor.asSeen(
+          lost.contains(replica.address()) ? NodeActor.lost(replica, dead) : NodeActor.asSeen(
               replica,
               primary.eligibilityOf(replica),
               dead,
@@ -135,6 +144,8 @@ final class Rehearsal {
         .peers()
         .forEach(
             peer -> peers.put(peer.address(), PeerActor.asSeen(peer, primary.settings(), liveNow)));
+    peers.replaceAll(
+        (address, peer) -> lost.contains(address) ? new PeerActor(false, false) : peer);
     perform(engine.step(START, new Event.Retune(0, periods(view))));
     view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
     Optional<Restraint> restraint = primary.restraint().filter(r -> r.until() > liveNow);
@@ -158,11 +169,19 @@ final class Rehearsal {
                 primary.node().address(),
                 primary.configEpoch(),
                 view.currentEpoch(), // No vote in this epoch or before is taken back.
-                primary.settings(),
+                withKnownZones(primary),
                 primary.replicas().stream().map(NodeView::address).toList(),
                 primary.peers().stream()
                     .map(p -> new DurableState.Peer(p.runId(), p.address()))
                     .toList())));
+  }
+
+  private static PrimarySettings withKnownZones(PrimaryView primary) {
+    List<NodeZone> known =
+        primary.zones().entrySet().stream()
+            .map(e -> new NodeZone(e.getKey(), e.getValue()))
+            .toList();
+    return primary.settings().withZones(primary.settings().zones().withNodes(known));
   }
 
   /** A jump in the copy's time is no pause of anybody's clock. */

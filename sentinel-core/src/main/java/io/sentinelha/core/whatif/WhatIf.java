@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,10 +41,12 @@ public final class WhatIf {
     return Optional.ofNullable(view.primaries().get(name))
         .map(
             primary ->
-                primary.isFailingOver() ? underWay(view, primary) : forecast(view, primary, now));
+                primary.isFailingOver()
+                    ? underWay(view, primary)
+                    : forecast(view, primary, Set.of(), now));
   }
 
-  private static Forecast underWay(SupervisorView view, PrimaryView primary) {
+  static Forecast underWay(SupervisorView view, PrimaryView primary) {
     List<Witness> peers =
         primary.peers().stream()
             .map(p -> new Witness(p.runId(), p.address(), p.saysPrimaryIsDown(), false, ""))
@@ -65,8 +68,8 @@ public final class WhatIf {
         List.of());
   }
 
-  private static Forecast forecast(SupervisorView view, PrimaryView primary, long now) {
-    Rehearsal rehearsal = new Rehearsal(view, primary, now);
+  static Forecast forecast(SupervisorView view, PrimaryView primary, Set<Endpoint> lost, long now) {
+    Rehearsal rehearsal = new Rehearsal(view, primary, lost, now);
     Rehearsal.End end = rehearsal.run();
     PrimaryView after = end.primary();
     Map<String, PeerView> peersAfter =
@@ -113,7 +116,7 @@ public final class WhatIf {
     };
   }
 
-  private static int needed(SupervisorView view, PrimaryView primary) {
+  static int needed(SupervisorView view, PrimaryView primary) {
     int majority = Ballot.majority(view.voters(primary));
     return Math.max(majority, primary.settings().quorum());
   }

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -90,6 +91,34 @@ class OrdersAreSavedTest {
           .as("after %s", order)
           .isEqualTo(RoundTripTest.sorted(saved));
     }
+  }
+
+  @Test
+  void zonesAreReadAndSaved() throws ConfigException {
+    Home home =
+        new Home(folder)
+            .with(
+                Home.MAIN, Home.ORDERS + "sentinel zone a\nsentinel zone-policy orders require\n");
+    ConfigFile file =
+        ConfigFile.open(home.source(), () -> Home.ID, new FailingFileOps(() -> {}).unsynced());
+    Engine engine = new Engine(file.config().state(), 0, new SplittableRandom(1), 0);
+    List<String> options =
+        List.of(
+            "node-zones",
+            "[::1]:1=a,db:2=b",
+            "failback-node",
+            "db:2",
+            "failback-zone",
+            "b",
+            "failback-after",
+            "5000");
+
+    feed(engine, new Event.Set(1, "orders", options), file, file.config().state());
+
+    DurableState read = home.read().state();
+    assertThat(read.identity().zone()).isEqualTo("a");
+    assertThat(read.primaries().get(0).settings().zones().options().values())
+        .containsExactly("require", "[::1]:1=a,db:2=b", "db:2", "b", "5000");
   }
 
   private static DurableState feed(

@@ -61,6 +61,9 @@ public final class DataServer extends Host {
   /** It cannot save, so it refuses writes and pings, and takes everything else. */
   public boolean cannotSave;
 
+  /** What INFO reports as availability_zone. */
+  String zone = "";
+
   /** It was started from a file that names no history, as redis-server's append-only file. */
   boolean isNameless;
 
@@ -521,6 +524,7 @@ public final class DataServer extends Host {
     History history = isNameless ? new History(runId, "", 0, -1) : data.history();
     return new NodeInfo(
         Optional.of(runId),
+        zone,
         Optional.of(replica ? Role.REPLICA : Role.PRIMARY),
         replicas,
         replica ? replication.linkDownSeconds() : 0,

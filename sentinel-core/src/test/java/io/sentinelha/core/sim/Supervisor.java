@@ -391,7 +391,10 @@ public final class Supervisor extends Member {
       Optional<NodeInfo> info =
           Optional.of(
               NodeInfo.parse(
-                  "sentinelha_version:1\nsentinelha_votes:" + (engine.view().canVote() ? 1 : 0)));
+                  "sentinelha_version:1\nsentinelha_votes:"
+                      + (engine.view().canVote() ? 1 : 0)
+                      + "\navailability_zone:"
+                      + disk.identity().zone()));
       from.back(new Event.InfoAnswered(from.link(), attempt, info));
     } else if (request instanceof Request.Hello hello) {
       feed(new Event.HelloTold(hello.payload()));

@@ -17,6 +17,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.core.engine.WriteSafety;
+import io.sentinelha.core.engine.ZoneSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -190,6 +191,21 @@ public final class PrimaryDirectives {
                 WriteSafety level = primary.settings().writeSafety();
                 return level == WriteSafety.NONE ? "" : level.wireName();
               }),
+          zoneOption(
+              "zone-policy",
+              "<none|prefer|require>",
+              "whether a failover keeps the master in its zone"),
+          zoneOption(
+              "node-zones",
+              "<host:port=zone,...>",
+              "zones of the nodes whose INFO has no availability_zone"),
+          zoneOption("failback-node", "<host:port>", "switch over to this node once it is healthy"),
+          zoneOption(
+              "failback-zone",
+              "<zone>",
+              "switch over to this zone once a replica there is healthy"),
+          zoneOption(
+              "failback-after", "<ms>", "how long a replica must be healthy before a failback"),
           always(
               Directive.primary("config-epoch", "<n>", "0", "version of the master's address"),
               (draft, args) -> draft.configEpoch = draft.configEpoch.max(args.epoch(0)),
@@ -237,6 +253,22 @@ public final class PrimaryDirectives {
   private static StateDirective<PrimaryDraft, Primary> text(
       Directive info, StateDirective.Effect<PrimaryDraft> effect, Function<Primary, String> value) {
     return optional(info, effect, primary -> ifAny(value.apply(primary)));
+  }
+
+  private static StateDirective<PrimaryDraft, Primary> zoneOption(
+      String name, String form, String meaning) {
+    String standard = ZoneSettings.DEFAULT.options().getOrDefault(name, "");
+    return text(
+        Directive.primary(name, form, standard, meaning).own(),
+        (draft, args) -> {
+          try {
+            draft.settings =
+                draft.settings.withZones(draft.settings.zones().with(name, args.value(0)));
+          } catch (IllegalArgumentException e) {
+            throw new BadValue(String.valueOf(e.getMessage()), args.value(0));
+          }
+        },
+        primary -> primary.settings().zones().options().getOrDefault(name, ""));
   }
 
   private static WriteSafety writeSafety(String value) throws BadValue {

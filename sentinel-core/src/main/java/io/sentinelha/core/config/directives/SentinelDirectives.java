@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.resp.lines.Words;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,11 @@ public final class SentinelDirectives {
                   "tell others host names in place of addresses"),
               (draft, args) -> draft.announcesNames = args.yesNo(0),
               state -> yesNo(state.identity().announcesNames())),
+          optional(
+              Directive.sentinel("zone", "<zone>", "", "the zone in which this supervisor runs")
+                  .own(),
+              (draft, args) -> draft.zone = zone(args),
+              state -> ifAny(state.identity().zone())),
           new StateDirective<>(
               Directive.sentinel(
                       "known-address", "<host name> <ip>", "", "where a host name led last")
@@ -114,6 +120,14 @@ public final class SentinelDirectives {
   /** Redis takes any text; what is no address and no name would be understood by no peer. */
   private static String announced(Arguments args) throws BadValue {
     return args.text(0).isEmpty() ? "" : args.host(0, "");
+  }
+
+  private static String zone(Arguments args) throws BadValue {
+    try {
+      return ZoneSettings.checkZone(args.text(0));
+    } catch (IllegalArgumentException e) {
+      throw new BadValue(String.valueOf(e.getMessage()), args.text(0));
+    }
   }
 
   private static String id(Arguments args) throws BadValue {

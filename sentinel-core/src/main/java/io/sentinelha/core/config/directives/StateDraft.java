@@ -20,6 +20,7 @@ public final class StateDraft {
   public boolean denyScriptsReconfig = true;
   public boolean resolvesNames;
   boolean announcesNames;
+  String zone = "";
   final Map<String, String> addresses = new LinkedHashMap<>();
   public final Map<String, PrimaryDraft> primaries = new LinkedHashMap<>();
 
@@ -42,7 +43,12 @@ public final class StateDraft {
     }
     DurableState.Identity identity =
         new DurableState.Identity(
-            announceIp, announcePort, peerLogin, resolvesNames || usesNames(all), announcesNames);
+            announceIp,
+            announcePort,
+            peerLogin,
+            resolvesNames || usesNames(all),
+            announcesNames,
+            zone);
     return new DurableState(id, reached, identity, all, addresses);
   }
 

@@ -48,7 +48,8 @@ public final class Normal {
         identity.announcePort(),
         identity.peerAuth(),
         identity.resolvesNames() || usesNames || HostName.isName(ip),
-        identity.announcesNames());
+        identity.announcesNames(),
+        identity.zone());
   }
 
   private static Primary of(Primary primary, String myId) {

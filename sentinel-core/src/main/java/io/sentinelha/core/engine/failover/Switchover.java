@@ -24,8 +24,8 @@ import java.util.Optional;
  */
 public final class Switchover {
 
-  /** How long it may take when a primary asks for it that is about to stop. */
-  private static final long RELIEF_MILLIS = 5_000;
+  /** How long it may take when no operator gave a timeout. */
+  private static final long UNATTENDED_MILLIS = 5_000;
 
   private Switchover() {}
 
@@ -52,7 +52,14 @@ public final class Switchover {
       return;
     }
     primary.node().hello.want(); // It asks the next one unless it hears of this one.
-    begin(ctx, primary, 0, Optional.empty(), RELIEF_MILLIS, " reason=\"the master is stopping\"");
+    begin(
+        ctx, primary, 0, Optional.empty(), UNATTENDED_MILLIS, " reason=\"the master is stopping\"");
+  }
+
+  /** A {@link Failback} is due; nothing else is going on, and there is no objection. */
+  static void failBack(Context ctx, WatchedPrimary primary, DataNode to) {
+    String words = " to " + Notices.words(ctx.spoken(to.address)) + " reason=\"failback\"";
+    begin(ctx, primary, 0, Optional.of(to.address), UNATTENDED_MILLIS, words);
   }
 
   private static void begin(
@@ -68,8 +75,7 @@ public final class Switchover {
     primary.touch();
   }
 
-  private static Optional<String> objection(
-      Context ctx, WatchedPrimary primary, Optional<Endpoint> to) {
+  static Optional<String> objection(Context ctx, WatchedPrimary primary, Optional<Endpoint> to) {
     if (ctx.tilt.isActive()) {
       return Optional.of("TILT This supervisor does not trust its clock now: ask another one");
     }

@@ -400,6 +400,7 @@ public final class Engine {
               peer.isOurKind = e.info().map(NodeInfo::isOurKind).orElse(false);
               peer.isPlain = e.info().filter(info -> !info.isInCluster()).isPresent();
               peer.abstains = e.info().map(NodeInfo::abstains).orElse(false);
+              peer.zone = e.info().map(NodeInfo::zone).orElse(peer.zone);
               peer.peerStates().forEach(peerState -> peerState.primary().viewChanged());
             });
   }

@@ -239,7 +239,8 @@ final class Operations {
             order.announcePort().orElse(me.announcePort()),
             auth,
             order.resolvesNames().orElse(me.resolvesNames()),
-            order.announcesNames().orElse(me.announcesNames()));
+            order.announcesNames().orElse(me.announcesNames()),
+            me.zone());
     directory.primaries().forEach(WatchedPrimary::viewChanged);
     if (newAuth) {
       for (Peer peer : directory.peers()) {

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Election;
+import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
@@ -49,6 +50,7 @@ final class Rounds {
       DownDetection.run(ctx, primary, deadline);
       PlannedFailover.run(ctx, primary, deadline);
       ViewUpkeep.run(ctx, primary, deadline);
+      Failback.run(ctx, primary, deadline);
       Election.run(ctx, primary, deadline);
       Promotion.run(ctx, primary, deadline);
       Switchover.run(ctx, primary, deadline);

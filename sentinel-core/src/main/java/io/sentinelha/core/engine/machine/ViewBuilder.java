@@ -19,6 +19,8 @@ import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.NodeTask.Reconfiguration;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
+import io.sentinelha.core.engine.model.Zones;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -79,7 +81,16 @@ final class ViewBuilder {
         FailoverInhibitors.of(ctx, primary),
         primary.observer.lastLoss(),
         primary.observer.outage(),
-        eligibility);
+        eligibility,
+        zones(primary));
+  }
+
+  private Map<Endpoint, String> zones(WatchedPrimary primary) {
+    Map<Endpoint, String> zones = new LinkedHashMap<>();
+    primary.nodes().forEach(node -> zones.put(ctx.spoken(node.address), Zones.of(node)));
+    primary.peerStates().forEach(p -> zones.put(ctx.spoken(p.peer.address), Zones.of(p)));
+    zones.values().removeIf(String::isEmpty);
+    return zones.isEmpty() ? Map.of() : Collections.unmodifiableMap(zones);
   }
 
   /** Clients, too, hear of a promotion only when a crash cannot take it back. */

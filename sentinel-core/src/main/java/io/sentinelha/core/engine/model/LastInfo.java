@@ -28,6 +28,7 @@ import java.util.OptionalLong;
 public record LastInfo(
     long receivedAt,
     String runId,
+    String zone,
     Optional<History> history,
     Optional<Report> report,
     long fencedIn,
@@ -54,6 +55,7 @@ public record LastInfo(
   static final LastInfo NONE =
       new LastInfo(
           Times.NEVER,
+          "",
           "",
           Optional.empty(),
           Optional.empty(),
@@ -93,6 +95,7 @@ public record LastInfo(
     return new LastInfo(
         now,
         reply.runId().orElse(runId),
+        reply.zone(),
         reply.history().or(() -> history),
         reply.report(),
         reply.fencedIn(),
@@ -125,6 +128,7 @@ public record LastInfo(
     return new LastInfo(
         receivedAt,
         runId,
+        zone,
         history,
         report,
         fencedIn,

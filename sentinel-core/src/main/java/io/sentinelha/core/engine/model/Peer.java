@@ -35,6 +35,9 @@ public final class Peer extends Schedulable {
   /** Whether it said that it cannot vote: it distrusts its clock, or cannot save. */
   public boolean abstains;
 
+  /** The zone in its last INFO; empty if there was none. */
+  public String zone = "";
+
   private boolean kindAsked;
   private long kindAskedAt = Times.NEVER;
 
@@ -65,6 +68,7 @@ public final class Peer extends Schedulable {
     peer.kindAskedAt = archive.number(peer.kindAskedAt);
     peer.abstains = archive.flag(peer.abstains);
     peer.isPlain = archive.flag(peer.isPlain);
+    peer.zone = archive.value(String.class, peer.zone);
     ctx.timers.pass(archive, peer);
     return peer;
   }

@@ -68,6 +68,8 @@ public final class WatchedPrimary extends Schedulable {
   /** An operator who waits to hear how far that order has come. */
   public Optional<PauseRequest> pauseRequest = Optional.empty();
 
+  public FailbackState failback = FailbackState.NONE;
+
   /** When the last failover ended, or was heard of. */
   public long movedAt = Times.NEVER;
 
@@ -149,6 +151,7 @@ public final class WatchedPrimary extends Schedulable {
 
     pause = archive.value(FailoverPause.class, pause);
     pauseRequest = archive.optional(PauseRequest.class, pauseRequest);
+    failback = archive.value(FailbackState.class, failback);
     movedAt = archive.number(movedAt);
     isHeldBack = archive.flag(isHeldBack);
     standby = archive.optional(SwitchoverVote.class, standby);

@@ -104,6 +104,7 @@ final class ReplicaSelectionTest {
     private NodeInfo info(boolean linkUp) {
       return new NodeInfo(
           Optional.of(runId),
+          "",
           Optional.empty(),
           List.of(),
           linkDownMillis / 1_000,

@@ -1,0 +1,176 @@
+package io.sentinelha.core.whatif;
+
+import io.sentinelha.core.engine.Account.Verdict.Judgement;
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.LinkView;
+import io.sentinelha.core.engine.SupervisorView;
+import io.sentinelha.core.engine.SupervisorView.NodeView;
+import io.sentinelha.core.engine.SupervisorView.PeerView;
+import io.sentinelha.core.engine.SupervisorView.PrimaryView;
+import io.sentinelha.core.whatif.Forecast.Candidate;
+import io.sentinelha.core.whatif.Forecast.Outcome;
+import io.sentinelha.core.whatif.Forecast.Witness;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Forecasts the loss of a zone: all its nodes and supervisors become unreachable at once. Those
+ * whose zone is not known survive.
+ */
+public final class ZoneLoss {
+
+  private final SupervisorView view;
+  private final PrimaryView primary;
+  private final String zone;
+  private final long now;
+
+  /** Takes the view of one master, and the present moment of that view's clock. */
+  public ZoneLoss(SupervisorView view, PrimaryView primary, String zone, long now) {
+    this.view = view;
+    this.primary = primary;
+    this.zone = zone;
+    this.now = now;
+  }
+
+  /** The forecast as in {@link ForecastFields}, with the fields about zones. */
+  public Map<String, Object> fields() {
+    Forecast forecast = forecast();
+    Map<String, Object> fields = ForecastFields.of(forecast);
+    fields.put("lost-zone", zone);
+    fields.put("promoted-zone", forecast.promoted().map(primary::zoneOf).orElse(""));
+    fields.put("without-zone", withoutZone());
+    return fields;
+  }
+
+  public Forecast forecast() {
+    if (primary.isFailingOver()) {
+      return WhatIf.underWay(view, primary);
+    }
+    if (primary.zoneOf(primary.address()).isEmpty()) {
+      return withoutFailover(Outcome.ZONE_UNKNOWN);
+    }
+    if (!isLost(primary.address()) && !primary.node().isDown()) {
+      boolean writable = isWritable(primary.node(), survivors().filter(NodeView::replicationUp));
+      return withoutFailover(writable ? Outcome.MASTER_STAYS : Outcome.WRITES_REFUSED);
+    }
+    Set<Endpoint> lost = new HashSet<>(primary.zones().keySet());
+    lost.removeIf(address -> !isLost(address));
+    // If this supervisor is lost too, the copy of its engine plays one of the surviving peers.
+    Optional<PeerView> played = survivingVoters().filter(peer -> isSelfLost()).findFirst();
+    if (isSelfLost() && played.isEmpty()) {
+      return withoutFailover(Outcome.NO_AGREEMENT);
+    }
+    played.ifPresent(peer -> lost.add(peer.address()));
+    Forecast f = WhatIf.forecast(view, primary, lost, now);
+    return new Forecast(
+        f.name(),
+        f.address(),
+        outcome(f),
+        f.agreeing(),
+        f.quorum(),
+        f.voters(),
+        f.votes(),
+        f.needed(),
+        f.downAfterMillis(),
+        f.refusedDownAfterMillis(),
+        isSelfLost() ? 0 : f.tiltMillis(),
+        f.awaitedMillis(),
+        f.peers().stream().map(peer -> describe(peer, played, f.votes() > 0)).toList(),
+        f.replicas().stream().map(this::describe).toList());
+  }
+
+  private Outcome outcome(Forecast forecast) {
+    boolean refuses =
+        survivors()
+            .filter(node -> forecast.promoted().equals(Optional.of(node.address())))
+            .anyMatch(
+                master -> !isWritable(master, survivors().filter(node -> !node.equals(master))));
+    return refuses ? Outcome.WRITES_REFUSED : forecast.outcome();
+  }
+
+  /** INFO shows that a server has a min-replicas-to-write of its own, but not the number. */
+  private boolean isWritable(NodeView master, Stream<NodeView> replicas) {
+    int own = master.goodReplicas() >= 0 ? 1 : 0;
+    return replicas.count() >= Math.max(own, primary.settings().enforcedGuard().minReplicas());
+  }
+
+  /** The votes are those that would be left for a later failover. */
+  private Forecast withoutFailover(Outcome outcome) {
+    int self = !isSelfLost() && view.isVoter(view.myId()) ? 1 : 0;
+    return new Forecast(
+        primary.name(),
+        primary.address(),
+        outcome,
+        0,
+        primary.settings().quorum(),
+        view.voters(primary),
+        self + (int) survivingVoters().count(),
+        WhatIf.needed(view, primary),
+        primary.settings().downAfterMillis(),
+        primary.settings().refusedDownAfterMillis(),
+        0,
+        0,
+        List.of(),
+        List.of());
+  }
+
+  private Witness describe(Witness peer, Optional<PeerView> played, boolean stands) {
+    if (played.map(PeerView::runId).equals(Optional.of(peer.runId()))) {
+      return new Witness(peer.runId(), peer.address(), true, stands, "would agree");
+    }
+    return isLost(peer.address())
+        ? new Witness(peer.runId(), peer.address(), false, false, "lost with zone " + zone)
+        : peer;
+  }
+
+  private Candidate describe(Candidate replica) {
+    return isLost(replica.address())
+        ? new Candidate(
+            replica.address(),
+            Judgement.EXCLUDED,
+            "lost with zone " + zone,
+            replica.priority(),
+            replica.offset())
+        : replica;
+  }
+
+  private Stream<NodeView> survivors() {
+    return primary.replicas().stream().filter(r -> survives(r.address(), r.link(), r.isDown()));
+  }
+
+  private Stream<PeerView> survivingVoters() {
+    return primary.peers().stream()
+        .filter(peer -> view.isVoter(peer.runId()) && !peer.abstains())
+        .filter(peer -> survives(peer.address(), peer.link(), peer.isDown()));
+  }
+
+  private boolean survives(Endpoint address, LinkView link, boolean isDown) {
+    return !isLost(address)
+        && Actor.answers(link, isDown, primary.settings().downAfterMillis(), now);
+  }
+
+  private boolean isLost(Endpoint address) {
+    return primary.zoneOf(address).equals(zone);
+  }
+
+  private boolean isSelfLost() {
+    return view.identity().zone().equals(zone);
+  }
+
+  private String withoutZone() {
+    Stream<String> others =
+        Stream.concat(
+                primary.replicas().stream().map(NodeView::address),
+                primary.peers().stream().map(PeerView::address))
+            .filter(address -> primary.zoneOf(address).isEmpty())
+            .map(Endpoint::toString);
+    Stream<String> self =
+        view.identity().zone().isEmpty() ? Stream.of("this supervisor") : Stream.of();
+    return Stream.concat(self, others).collect(Collectors.joining(", "));
+  }
+}
