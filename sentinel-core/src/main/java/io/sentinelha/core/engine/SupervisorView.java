@@ -92,7 +92,8 @@ public record SupervisorView(
       Optional<Restraint> restraint,
       Optional<Account.Loss> lastLoss,
       List<Account.Moment> outage,
-      Map<Endpoint, Eligibility> eligibility, Map<Endpoint, String> zones) {
+      Map<Endpoint, Eligibility> eligibility,
+      Map<Endpoint, String> zones) {
 
     /** The released constructor. */
     public PrimaryView(
@@ -126,13 +127,15 @@ public record SupervisorView(
           peers,
           restraint,
           lastLoss,
-          outage, Map.of(), Map.of());
+          outage,
+          Map.of(),
+          Map.of());
     }
 
     /** Whether a replica could replace the master. */
     public Eligibility eligibilityOf(NodeView replica) {
       return eligibility.getOrDefault(replica.address(), Eligibility.ELIGIBLE);
-}
+    }
 
     /** The zone of a node or a peer; empty if it is not known. */
     public String zoneOf(Endpoint nodeOrPeer) {

@@ -65,9 +65,7 @@ final class NodeActor implements Actor {
   /** The master that dies. */
   static NodeActor dead(PrimaryView primary, Event.Cause end) {
     NodeView node = primary.node();
-    NodeActor actor =
-        new NodeActor(
-            false, false, lastInfo(node, false), 0, node.address(), 0, end);
+    NodeActor actor = new NodeActor(false, false, lastInfo(node, false), 0, node.address(), 0, end);
     // An earlier offset, which only the current replicas have reached, stands in for the offset
     // log.
     actor.earlier =
@@ -86,11 +84,12 @@ final class NodeActor implements Actor {
         .filter(r -> r.history().map(History::id).equals(Optional.of(master.id())))
         .mapToLong(NodeView::offset)
         .reduce(master.offset(), Math::min);
-}
+  }
 
-/** A replica that becomes unreachable when the master dies. */
-static NodeActor lost(NodeView node, Endpoint master) {
-return new NodeActor(false, false, lastInfo(node, false), 0, master, 0, Event.Cause.UNREACHABLE);
+  /** A replica that becomes unreachable when the master dies. */
+  static NodeActor lost(NodeView node, Endpoint master) {
+    return new NodeActor(
+        false, false, lastInfo(node, false), 0, master, 0, Event.Cause.UNREACHABLE);
   }
 
   /**

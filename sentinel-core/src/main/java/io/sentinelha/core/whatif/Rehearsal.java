@@ -130,14 +130,16 @@ final class Rehearsal {
     nodes.put(dead, NodeActor.dead(primary, end));
     for (NodeView replica : primary.replicas()) {
       NodeActor actor =
-          lost.contains(replica.address()) ? NodeActor.lost(replica, dead) : NodeActor.asSeen(
-              replica,
-              primary.eligibilityOf(replica),
-              dead,
-              furthest,
-              primary.settings(),
-              infoPeriod,
-              liveNow);
+          lost.contains(replica.address())
+              ? NodeActor.lost(replica, dead)
+              : NodeActor.asSeen(
+                  replica,
+                  primary.eligibilityOf(replica),
+                  dead,
+                  furthest,
+                  primary.settings(),
+                  infoPeriod,
+                  liveNow);
       nodes.put(replica.address(), actor);
     }
     primary

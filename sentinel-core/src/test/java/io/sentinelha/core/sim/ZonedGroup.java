@@ -68,9 +68,9 @@ final class ZonedGroup {
     return world.data(n);
   }
 
-  /** Sends SENTINEL SET to all supervisors. */
+  /** Sends SENTINEL SET to all running supervisors. */
   ZonedGroup set(String... options) {
-    for (Supervisor supervisor : world.supervisors()) {
+    for (Supervisor supervisor : world.supervisors().stream().filter(Host::isRunning).toList()) {
       assertThat(ask(supervisor, id -> new Event.Set(id, PRIMARY, List.of(options))))
           .isEqualTo(Reply.OK);
     }

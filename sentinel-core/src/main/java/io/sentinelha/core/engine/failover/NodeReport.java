@@ -9,6 +9,8 @@ import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.LastInfo;
 import io.sentinelha.core.engine.model.NodeHealth;
 import io.sentinelha.core.engine.model.ObservedRole;
+import io.sentinelha.core.engine.model.SwitchoverRequest;
+import io.sentinelha.core.engine.model.Zones;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.Report;
 import java.util.Optional;
@@ -19,6 +21,8 @@ import java.util.OptionalLong;
  *
  * @param isAlias its address leads to the master's process
  * @param isRecovering it restarted, and has not yet reached the offset that the master had then
+ * @param zone empty if it is not known
+ * @param isRequested a switchover names it, which overrides zone-policy
  */
 public record NodeReport(
     Endpoint address,
@@ -28,7 +32,9 @@ public record NodeReport(
     LinkView link,
     boolean isAlias,
     boolean isRecovering,
-    boolean refusedPromotion) {
+    boolean refusedPromotion,
+    String zone,
+    boolean isRequested) {
 
   public static NodeReport of(DataNode node) {
     return new NodeReport(
@@ -39,7 +45,18 @@ public record NodeReport(
         node.link.view(),
         node.isAliasOf(node.primary.node()),
         !node.recovery.isOver(),
-        node.task().refusedPromotion());
+        node.task().refusedPromotion(),
+        Zones.of(node),
+        node.primary
+            .failover()
+            .switchover()
+            .flatMap(SwitchoverRequest::to)
+            .equals(Optional.of(node.address)));
+  }
+
+  NodeReport asRequested() {
+    return new NodeReport(
+        address, info, role, health, link, isAlias, isRecovering, refusedPromotion, zone, true);
   }
 
   boolean isDown() {

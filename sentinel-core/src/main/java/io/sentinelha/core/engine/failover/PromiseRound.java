@@ -34,6 +34,7 @@ public final class PromiseRound {
 
   private static final long REPEAT_MILLIS = 25;
   private static final long REFUSED_MILLIS = 250;
+  private static final long ZONE_CATCH_UP_MILLIS = 500;
 
   /** How many members of a replica set have promised with their data. */
   private record Witnesses(int found, int members, int needed) {
@@ -231,7 +232,7 @@ public final class PromiseRound {
                 node ->
                     change.isUpToDate(promise(node)) && !(avoidsMaster && node == primary.node()))
             .findFirst();
-    if (ready.isPresent()) {
+    if (ready.isPresent() && fetcher.filter(this::isAwaitedInZone).isEmpty()) {
       lead(ready.get(), lacking);
     } else if (fetcher.isPresent()) {
       fetch(fetcher.get());
@@ -244,6 +245,14 @@ public final class PromiseRound {
     } else {
       abort("no eligible server has the last writes or could copy them: see the servers' logs");
     }
+  }
+
+  /** A server in the master's zone gets a short time to catch up before another one is promoted. */
+  private boolean isAwaitedInZone(DataNode server) {
+    return server != primary.node()
+        && ZoneRules.mayCatchUp(NodeReport.of(server), Situation.of(ctx, primary))
+        && !change.isUpToDate(promise(server))
+        && !deadline.due(ctx.now, stage.since() + ZONE_CATCH_UP_MILLIS);
   }
 
   private void fetch(DataNode node) {

@@ -112,7 +112,14 @@ public final class ReplicaSelection {
                       + c.masterOffset()
                       + " and has been silent for "
                       + c.masterDownMillis()
-                      + " ms"));
+                      + " ms"),
+          new Exclusion(
+              "zone-policy is require",
+              ZoneRules::isOutsideRequiredZone,
+              (r, c) -> ": " + ZoneRules.describe(r, c)),
+          exclusion(
+              "a replica in another zone has better data, but zone-policy is require",
+              ZoneRules::hasWorseDataThanOtherZone));
 
   /**
    * The table, part two: the first preference that tells two replicas apart decides. Offsets
@@ -120,6 +127,12 @@ public final class ReplicaSelection {
    */
   private static final List<Preference<?>> PREFERENCES =
       List.of(
+          new Preference<>(
+              (r, c) -> !ZoneRules.mayCatchUp(r, c),
+              (r, best, c) ->
+                  ZoneRules.isPreferred(r, c)
+                      ? "less suited to catch up than the chosen one"
+                      : zones(r, c)),
           new Preference<>(
               (r, c) -> new HigherFirst(c.byRank() ? r.rank() : Rank.NONE),
               (r, best, c) -> "rank " + r.rank() + ", the chosen one has " + best.rank()),
@@ -134,6 +147,7 @@ public final class ReplicaSelection {
                   c.offsetFirst() || ReplicaData.isLagging(r, c) ? -r.offset() : Long.MIN_VALUE,
               (r, best, c) ->
                   (c.offsetFirst() ? "" : "not within priority-max-lag: ") + offsets(r, best)),
+          new Preference<>((r, c) -> !ZoneRules.isPreferred(r, c), (r, best, c) -> zones(r, c)),
           new Preference<>(
               (r, c) -> r.info().priority(),
               (r, best, c) ->
@@ -245,6 +259,10 @@ public final class ReplicaSelection {
       return "lacks what a command of the master did that it cannot run";
     }
     return c.byRank() ? "rank " + r.rank() : ReplicaData.certainty(r, c).text;
+  }
+
+  private static String zones(NodeReport r, SelectionContext c) {
+    return "zone-policy is prefer: " + ZoneRules.describe(r, c);
   }
 
   private static String offsets(NodeReport r, NodeReport best) {

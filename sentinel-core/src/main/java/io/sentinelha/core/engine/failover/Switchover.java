@@ -97,7 +97,7 @@ public final class Switchover {
     if (wanted.isEmpty()) {
       return Optional.of("NOGOODSLAVE " + to.get() + " is no replica of this master");
     }
-    return ReplicaSelection.whyIneligible(NodeReport.of(wanted.get()), selection)
+    return ReplicaSelection.whyIneligible(NodeReport.of(wanted.get()).asRequested(), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
   }
 

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Role;
+import io.sentinelha.core.engine.ZoneSettings;
 import io.sentinelha.core.engine.account.FailoverRecorder;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
@@ -206,6 +207,21 @@ final class ReplicaSelectionTest {
     primary.node().link.opened(ctx, ChannelKind.COMMAND, "10.0.0.9");
     assertThat(reason(r -> primary.node().reported(NodeInfo.parse("run_id:" + r.runId), NOW)))
         .isEqualTo(text(told, "its address leads to the master itself"));
+    members = Set.of();
+    Endpoint inZone = new Endpoint("10.0.0." + (3 + primary.replicas().size()), 6379);
+    primary.settings =
+        primary.settings.withZones(
+            ZoneSettings.DEFAULT
+                .with("zone-policy", "require")
+                .with("node-zones", Subject.PRIMARY + "=a," + inZone + "=a"));
+    assertThat(reason(r -> r.runId = "outside"))
+        .isEqualTo(
+            text(told, "zone-policy is require")
+                + ": it is in no known zone, the master in zone a");
+    replica(r -> r.offset = 100);
+    assertThat(verdicts().get(1).reason())
+        .isEqualTo(
+            text(told, "a replica in another zone has better data, but zone-policy is require"));
     assertThat(told)
         .containsExactlyInAnyOrderElementsOf(
             ReplicaSelection.EXCLUSIONS.stream().map(ReplicaSelection.Exclusion::text).toList());

@@ -1,0 +1,57 @@
+package io.sentinelha.core.engine.failover;
+
+import io.sentinelha.core.engine.ZoneSettings.Policy;
+
+/** The conditions behind the rows of {@link ReplicaSelection} that carry out zone-policy. */
+final class ZoneRules {
+
+  private ZoneRules() {}
+
+  /** Whether a policy is set and the replica is known to be in the master's zone. */
+  static boolean isPreferred(NodeReport r, SelectionContext c) {
+    return c.settings().zones().policy() != Policy.NONE
+        && !r.zone().isEmpty()
+        && r.zone().equals(c.master().zone());
+  }
+
+  /**
+   * A bundled server can copy the last writes from another one, so its rank need not be the best.
+   */
+  static boolean mayCatchUp(NodeReport r, SelectionContext c) {
+    return c.byRank()
+        && isPreferred(r, c)
+        && !ReplicaData.isLagging(r, c)
+        && !r.info().isIncomplete()
+        && !r.refusedPromotion();
+  }
+
+  static boolean isOutsideRequiredZone(NodeReport r, SelectionContext c) {
+    return isRequired(r, c) && !isPreferred(r, c);
+  }
+
+  /** The policy must not make a failover discard better data that is in another zone. */
+  static boolean hasWorseDataThanOtherZone(NodeReport r, SelectionContext c) {
+    return isRequired(r, c)
+        && !c.byRank()
+        && c.replicas().stream()
+            .filter(other -> !isPreferred(other, c) && hasBetterData(other, r, c))
+            .anyMatch(other -> ReplicaSelection.isEligible(other.asRequested(), c));
+  }
+
+  private static boolean hasBetterData(NodeReport other, NodeReport r, SelectionContext c) {
+    int order = ReplicaData.certainty(other, c).compareTo(ReplicaData.certainty(r, c));
+    return order < 0 || (order == 0 && ReplicaData.isLagging(r, c) && other.offset() > r.offset());
+  }
+
+  private static boolean isRequired(NodeReport r, SelectionContext c) {
+    return c.settings().zones().policy() == Policy.REQUIRE && !r.isRequested();
+  }
+
+  static String describe(NodeReport r, SelectionContext c) {
+    return "it is in " + name(r) + ", the master in " + name(c.master());
+  }
+
+  private static String name(NodeReport node) {
+    return node.zone().isEmpty() ? "no known zone" : "zone " + node.zone();
+  }
+}
