@@ -23,9 +23,11 @@ final class MutationTest {
           Map.entry("a pause outlives its switchover", 252),
           Map.entry("dead voters ignored", 86),
           Map.entry("no abort on timeout", 239),
-          Map.entry("lineage forgotten", 91),
-          Map.entry("never synchronised replica eligible", 296),
-          Map.entry("smallest offset wins", 548));
+          Map.entry("lineage forgotten", 155),
+          Map.entry("never synchronised replica eligible", 155),
+          Map.entry("empty replica eligible", 210),
+          Map.entry("replica in a full sync eligible", 75),
+          Map.entry("smallest offset wins", 96));
 
   @Test
   void everyMutationIsFound() {
