@@ -61,6 +61,11 @@ final class GroupProcess {
     return host.inside();
   }
 
+  /** The address at which this JVM reaches it, whatever is partitioned. */
+  String outsideAddress() {
+    return host.outside();
+  }
+
   int port() {
     return isServer ? SERVER_PORT : SUPERVISOR_PORT;
   }

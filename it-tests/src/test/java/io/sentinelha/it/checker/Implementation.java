@@ -48,6 +48,34 @@ sealed interface Implementation {
     }
   }
 
+  /** Supervisors of Sentinel HA with redis-server, at write-safety guarded whatever the level. */
+  record SupervisedRedis(Path launcher) implements Implementation {
+    @Override
+    public List<String> serverCommand(Path conf) {
+      return new StockRedis().serverCommand(conf);
+    }
+
+    @Override
+    public List<String> supervisorCommand(Path conf) {
+      return new SentinelHa(launcher).supervisorCommand(conf);
+    }
+
+    @Override
+    public List<String> serverDirectives(ConsistencyLevel level) {
+      return List.of();
+    }
+
+    @Override
+    public List<String> supervisorDirectives(ConsistencyLevel level) {
+      return List.of("sentinel write-safety " + NamespaceGroup.NAME + " guarded");
+    }
+
+    @Override
+    public String switchoverSubcommand() {
+      return "SWITCHOVER";
+    }
+  }
+
   /** redis-server and redis-sentinel, which have no setting for either level. */
   record StockRedis() implements Implementation {
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Three data servers and three supervisors, each in its own network namespace. */
@@ -46,11 +47,20 @@ final class NamespaceGroup implements AutoCloseable {
 
   /** Starts all processes and waits until the group is healthy. */
   void start(GroupSpec spec, Path directory) throws IOException, InterruptedException {
+    start(spec, directory, SIZE, index -> List.of());
+  }
+
+  /** The same with any number of servers, and more lines for the supervisor of each index. */
+  void start(GroupSpec spec, Path directory, int serverCount, IntFunction<List<String>> ownLines)
+      throws IOException, InterruptedException {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     network.open();
     for (int i = 0; i < SIZE; i++) {
       servers.add(new GroupProcess(network, true, i, directory, spec.implementation()));
       supervisors.add(new GroupProcess(network, false, i, directory, spec.implementation()));
+    }
+    for (int i = SIZE; i < serverCount; i++) {
+      servers.add(new GroupProcess(network, true, i, directory, spec.implementation()));
     }
     GroupProcess master = servers.get(0);
     String masterAddress = master.address() + " " + master.port();
@@ -73,8 +83,10 @@ final class NamespaceGroup implements AutoCloseable {
     lines.add("sentinel down-after-milliseconds " + NAME + " " + spec.downAfter().toMillis());
     lines.add("sentinel failover-timeout " + NAME + " " + spec.failoverTimeout().toMillis());
     lines.addAll(spec.implementation().supervisorDirectives(spec.level()));
-    for (GroupProcess supervisor : supervisors) {
-      supervisor.configure(lines);
+    for (int i = 0; i < SIZE; i++) {
+      supervisors
+          .get(i)
+          .configure(Stream.concat(lines.stream(), ownLines.apply(i).stream()).toList());
     }
     startAll(supervisors);
     if (!awaitHealthy(START_TIMEOUT)) {
@@ -186,7 +198,7 @@ final class NamespaceGroup implements AutoCloseable {
             "flags",
             "master",
             "num-slaves",
-            others,
+            Integer.toString(servers.size() - 1),
             "num-other-sentinels",
             others);
     for (GroupProcess supervisor : supervisors) {
