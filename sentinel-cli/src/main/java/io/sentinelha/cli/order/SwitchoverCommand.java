@@ -55,6 +55,12 @@ public final class SwitchoverCommand extends ClientCommand {
   private Optional<String> to = Optional.empty();
 
   @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "A replica in this zone, instead of --to.")
+  private Optional<String> zone = Optional.empty();
+
+  @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
       description =
@@ -77,7 +83,11 @@ public final class SwitchoverCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    Optional<Endpoint> wanted = to.map(this::address);
+    if (to.isPresent() && zone.isPresent()) {
+      throw new ParameterException(spec.commandLine(), "give either --to or --zone, not both");
+    }
+    Optional<Endpoint> wanted =
+        to.map(this::address).or(() -> zone.map(z -> ZoneTarget.find(target, name, z)));
     Handover handover = new Handover(target, name, out());
     ReplicationChecks checks =
         new ReplicationChecks(
