@@ -7,6 +7,7 @@ import io.sentinelha.cli.order.DiscoveryCommand;
 import io.sentinelha.cli.order.FailoverCommand;
 import io.sentinelha.cli.order.PauseCommand;
 import io.sentinelha.cli.order.PrestopCommand;
+import io.sentinelha.cli.order.RemoveCommands;
 import io.sentinelha.cli.order.ResetCommand;
 import io.sentinelha.cli.order.ResumeCommand;
 import io.sentinelha.cli.order.SetCommand;
@@ -85,6 +86,8 @@ import picocli.CommandLine.ParseResult;
       PauseCommand.class,
       ResumeCommand.class,
       SetCommand.class,
+      RemoveCommands.Replica.class,
+      RemoveCommands.Supervisor.class,
       ResetCommand.class,
       CheckQuorumCommand.class,
       QueryCommands.Masters.class,

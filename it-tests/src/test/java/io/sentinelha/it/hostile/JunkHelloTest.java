@@ -34,7 +34,7 @@ final class JunkHelloTest {
       try (Wire wire = daemon.wire()) {
         for (int i = 0; i < NAMES.size(); i++) {
           String hello =
-              "127.0.0.1,%d,%s,0,mymaster,127.0.0.1,1,0".formatted(6000 + i, NAMES.get(i));
+              "127.0.0.1,%d,%s,0,mymaster,127.0.0.1,0,0".formatted(6000 + i, NAMES.get(i));
           assertThat(wire.ask("publish __sentinel__:hello \"" + hello + "\"")).isEqualTo(":1\r\n");
         }
         assertThat(wire.ask("sentinel flushconfig")).isEqualTo("+OK\r\n");

@@ -77,7 +77,7 @@ final class ClusterCommands {
     return NodeName.parse(text, asked.self().name().host());
   }
 
-  private static void later(Call call, Consumer<Consumer<Membership.Outcome>> command) {
+  static void later(Call call, Consumer<Consumer<Membership.Outcome>> command) {
     Deferred answer = call.defer();
     command.accept(outcome -> answer.complete(reply -> write(reply, outcome)));
   }

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Hello;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.Period;
+import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.TextRule;
@@ -38,9 +39,6 @@ final class Management {
 
   private static final long PAUSE_SECONDS = 300;
   private static final int LONGEST_REASON = 256;
-
-  /** Far above any time of day, and far enough below the last number to be exceeded. */
-  private static final long HIGHEST_STAMP = 1L << 52;
 
   private static final String NO_ADDRESS = "ERR Invalid IP address or hostname specified";
 
@@ -260,7 +258,7 @@ final class Management {
     }
     boolean isGiven = request.count() == at + 2 && request.is(at, "stamp");
     long stamp = isGiven ? request.integer(at + 1).orElse(0) : 0;
-    if (stamp <= 0 || stamp > HIGHEST_STAMP) {
+    if (stamp <= 0 || stamp > Removal.HIGHEST_STAMP) {
       throw CommandError.of("ERR syntax error: SENTINEL " + usage);
     }
     return stamp;

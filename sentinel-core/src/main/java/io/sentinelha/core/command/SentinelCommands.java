@@ -27,6 +27,7 @@ public final class SentinelCommands {
   private final InfoText info;
   private final Host host;
   private final ClusterCommands cluster;
+  private final RemovalCommands removals;
 
   /**
    * @param view the last published view
@@ -46,6 +47,7 @@ public final class SentinelCommands {
     this.inspection = new Inspection(view, clock, host);
     this.outlook = new Outlook(overview);
     this.management = new Management(view, orders, host);
+    this.removals = new RemovalCommands(view, management, membership);
     this.retrospection = new Retrospection(overview);
     this.config = new GlobalConfig(view, management, host, membership);
     this.info = new InfoText(view, clock, host);
@@ -77,6 +79,9 @@ public final class SentinelCommands {
         .on("sentinel|is-primary-down-by-addr", management::isDown)
         .on("sentinel|monitor", management::monitor)
         .on("sentinel|remove", management::remove)
+        .on("sentinel|remove-replica", removals::replica)
+        .on("sentinel|remove-supervisor", removals::supervisor)
+        .on("sentinel|removals", removals::told)
         .on("sentinel|set", management::set)
         .on("sentinel|reset", management::reset)
         .on("sentinel|failover", management::failover)

@@ -92,11 +92,26 @@ public record DurableState(
       PrimarySettings settings,
       List<Endpoint> replicas,
       List<Peer> peers,
-      Optional<Pause> pause) {
+      Optional<Pause> pause,
+      List<Removal> removals) {
 
     public Primary {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
+      removals = List.copyOf(removals);
+    }
+
+    /** One from which nothing was removed. */
+    public Primary(
+        String name,
+        Endpoint address,
+        Epoch configEpoch,
+        Epoch leaderEpoch,
+        PrimarySettings settings,
+        List<Endpoint> replicas,
+        List<Peer> peers,
+        Optional<Pause> pause) {
+      this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, pause, List.of());
     }
 
     /** One whose failovers are not paused. */

@@ -49,7 +49,11 @@ public sealed interface Event
         Event.PauseFailovers,
         Event.FailoversPaused,
         Event.ProtocolAnswered,
-        Event.Refresh {
+        Event.Refresh,
+        Event.RemoveNode,
+        Event.RemovalsTold,
+        Event.RemovalsAnswered,
+        Event.MemberRemoved {
 
   /** Begin: the state was loaded and the listener is open. */
   record Started() implements Event {}
@@ -209,6 +213,14 @@ public sealed interface Event
   record FailoversPaused(LinkId link, long attempt, long primaryId, long stamp, boolean accepted)
       implements Event {}
 
+  /** The answer to {@link Request.TellRemovals}. */
+  record RemovalsAnswered(
+      LinkId link, long attempt, long primaryId, long revision, boolean accepted)
+      implements Event {}
+
+  /** The answer to {@link Request.RemoveMember}. */
+  record MemberRemoved(LinkId link, long attempt, Optional<String> error) implements Event {}
+
   /** The cluster has agreed on who votes. */
   record Voters(Electorate electorate) implements Event {}
 
@@ -257,6 +269,18 @@ public sealed interface Event
   record PauseFailovers(
       long requestId, String name, long millis, long wall, long stamp, String reason)
       implements Event {}
+
+  /**
+   * Remove a replica or a supervisor from a group, on all supervisors.
+   *
+   * @param subject its {@code host:port}, or a supervisor's id
+   * @param wall the present time in milliseconds since 1970
+   */
+  record RemoveNode(long requestId, String name, Removal.Kind kind, String subject, long wall)
+      implements Event {}
+
+  /** A peer sends all removals that it knows of. */
+  record RemovalsTold(long requestId, String name, List<Removal> removals) implements Event {}
 
   record FlushConfig(long requestId) implements Event {}
 

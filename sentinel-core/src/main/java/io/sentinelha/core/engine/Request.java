@@ -3,6 +3,7 @@ package io.sentinelha.core.engine;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -29,7 +30,9 @@ public sealed interface Request
         Request.FetchStream,
         Request.Promise,
         Request.Lead,
-        Request.AddMember {
+        Request.AddMember,
+        Request.RemoveMember,
+        Request.TellRemovals {
 
   /** Are you there? */
   record Ping() implements Request {}
@@ -145,4 +148,15 @@ public sealed interface Request
 
   /** Add a server to the replica set of the master. */
   record AddMember(Member member) implements Request {}
+
+  /** Take a server out of the replica set of the master. Answered by {@code MemberRemoved}. */
+  record RemoveMember(String id) implements Request {}
+
+  /**
+   * Send a peer all removals that are known. Answered by {@code RemovalsAnswered}.
+   *
+   * @param revision says in the answer which list was sent
+   */
+  record TellRemovals(long primaryId, String name, long revision, List<Removal> removals)
+      implements Request {}
 }

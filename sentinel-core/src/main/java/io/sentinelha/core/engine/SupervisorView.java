@@ -93,7 +93,8 @@ public record SupervisorView(
       Optional<Account.Loss> lastLoss,
       List<Account.Moment> outage,
       Map<Endpoint, Eligibility> eligibility,
-      Map<Endpoint, String> zones) {
+      Map<Endpoint, String> zones,
+      List<IgnoredHello> ignoredHellos) {
 
     /** The released constructor. */
     public PrimaryView(
@@ -129,7 +130,8 @@ public record SupervisorView(
           lastLoss,
           outage,
           Map.of(),
-          Map.of());
+          Map.of(),
+          List.of());
     }
 
     /** Whether a replica could replace the master. */

@@ -102,6 +102,15 @@ final class RequestWriter {
       protocol(to, order, promise.term().epoch(), "PROMISE", promise.term());
     } else if (request instanceof Request.Lead lead) {
       protocol(to, order, lead.view().term().epoch(), "LEAD", lead.view(), lead.runId());
+    } else if (request instanceof Request.RemoveMember remove) {
+      to.list(
+          answer ->
+              sink.accept(new Event.MemberRemoved(order.link(), order.attempt(), answer.error())),
+          "REPLICATION",
+          "REMOVE",
+          remove.id());
+    } else if (request instanceof Request.TellRemovals tell) {
+      tellRemovals(to, order, tell);
     } else if (request instanceof Request.AddMember add) {
       protocol(to, order, 0, "ADD", add.member());
     } else {
@@ -320,6 +329,22 @@ final class RequestWriter {
                     order.attempt(),
                     pause.primaryId(),
                     pause.stamp(),
+                    answer.error().isEmpty())),
+        sentinel(order),
+        words.toArray(String[]::new));
+  }
+
+  private void tellRemovals(Commands to, Effect.Send order, Request.TellRemovals tell) {
+    List<String> words = new ArrayList<>(List.of("REMOVALS", tell.name()));
+    tell.removals().forEach(removal -> words.addAll(removal.words()));
+    to.text(
+        answer ->
+            sink.accept(
+                new Event.RemovalsAnswered(
+                    order.link(),
+                    order.attempt(),
+                    tell.primaryId(),
+                    tell.revision(),
                     answer.error().isEmpty())),
         sentinel(order),
         words.toArray(String[]::new));

@@ -2,6 +2,8 @@ package io.sentinelha.core.status;
 
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.QuorumCheck;
 import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.Role;
@@ -50,6 +52,7 @@ final class Faults {
     faults.master();
     primary.replicas().forEach(faults::replica);
     primary.peers().forEach(faults::peer);
+    primary.ignoredHellos().forEach(faults::ignored);
     return faults.found;
   }
 
@@ -248,7 +251,7 @@ final class Faults {
           Finding.warning(
                   "replica-down",
                   "replica " + at + " is down",
-                  "start it; if it is gone for good, 'sentinel reset' on one supervisor after the other")
+                  "start it; if it is gone for good: " + removeReplica(at))
               .about(at)
               .from(replica.downSince()));
     } else if (isCalm && replica.reportedRole() == Role.PRIMARY) {
@@ -256,7 +259,8 @@ final class Faults {
           Finding.warning(
                   "second-master",
                   at + " says that it is a master too",
-                  "it is made a replica within seconds, and what is written there is lost")
+                  "it is made a replica within seconds, or when a pause ends, and what is written there is lost; to keep it out: "
+                      + removeReplica(at))
               .about(at)
               .from(replica.reportedRoleSince()));
     } else if (isCalm && !Roles.follows(primary, replica)) {
@@ -278,13 +282,45 @@ final class Faults {
     }
   }
 
+  private String removeReplica(Endpoint replica) {
+    return "sentinel remove-replica " + primary.name() + " " + replica;
+  }
+
+  private void ignored(IgnoredHello ignored) {
+    Hello hello = ignored.hello();
+    String remedy =
+        ignored.reason() == IgnoredHello.Reason.NOT_A_VOTER
+            ? "make that supervisor a member with 'sentinel cluster join', or stop it"
+            : "if it belongs to another group, stop what copies the channel "
+                + Hello.CHANNEL
+                + " between the groups; if that server is this group's master, send 'REPLICAOF "
+                + hello.primary().host()
+                + " "
+                + hello.primary().port()
+                + "' to "
+                + primary.address()
+                + ", which discards its data";
+    String text =
+        "supervisor "
+            + hello.from()
+            + " names "
+            + hello.primary()
+            + " as the master, which is ignored: "
+            + ignored.reason().text();
+    found.add(
+        Finding.warning("hello-ignored", text, remedy).about(hello.from()).from(ignored.since()));
+  }
+
   private void peer(PeerView peer) {
     if (peer.isDown()) {
       found.add(
           Finding.warning(
                   "supervisor-down",
                   "supervisor " + peer.address() + " is down",
-                  "start it; if it is gone for good, 'sentinel reset' on the others, or 'sentinel cluster force-leave'")
+                  "start it; if it is gone for good: sentinel remove-supervisor "
+                      + primary.name()
+                      + " "
+                      + peer.address())
               .about(peer.address())
               .from(peer.downSince()));
     }

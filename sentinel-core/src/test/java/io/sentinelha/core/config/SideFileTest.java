@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.core.engine.Removal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -64,6 +65,19 @@ class SideFileTest {
       saved(state -> States.pause(state, "orders", Optional.empty()));
       assertThat(home.path(SIDE)).doesNotExist();
     }
+  }
+
+  @Test
+  void removalsAreKeptWhereRedisSentinelDoesNotReadThem() throws ConfigException {
+    home.with(MAIN, ORDERS);
+    List<Removal> removals =
+        List.of(
+            new Removal(Removal.Kind.REPLICA, "[::1]:6380", 8, Removal.State.DETACHED),
+            new Removal(Removal.Kind.SUPERVISOR, "a".repeat(40), 7, Removal.State.RETURNED));
+
+    saved(state -> States.removals(state, "orders", removals));
+    assertThat(home.text(MAIN)).doesNotContain("removal");
+    assertThat(home.read().state().primaries().get(0).removals()).isEqualTo(removals);
   }
 
   @Test

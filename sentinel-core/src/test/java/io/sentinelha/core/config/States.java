@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Removal;
 import io.sentinelha.quorum.Epoch;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,23 @@ final class States {
                 p.replicas(),
                 p.peers(),
                 pause));
+  }
+
+  static DurableState removals(DurableState state, String name, List<Removal> removals) {
+    return change(
+        state,
+        name,
+        p ->
+            new Primary(
+                p.name(),
+                p.address(),
+                p.configEpoch(),
+                p.leaderEpoch(),
+                p.settings(),
+                p.replicas(),
+                p.peers(),
+                p.pause(),
+                removals));
   }
 
   static DurableState remove(DurableState state, String name) {

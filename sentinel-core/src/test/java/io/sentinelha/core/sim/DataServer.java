@@ -373,6 +373,8 @@ public final class DataServer extends Host {
       answer(from, promise.term().epoch(), participant.promise(promise.term()));
     } else if (request instanceof Request.Lead lead) {
       answer(from, lead.view().term().epoch(), participant.lead(lead, runId));
+    } else if (request instanceof Request.RemoveMember remove) {
+      from.back(new Event.MemberRemoved(from.link(), attempt, participant.remove(remove.id())));
     } else if (request instanceof Request.AddMember add) {
       answer(from, 0, participant.add(add));
     } else {
@@ -389,7 +391,8 @@ public final class DataServer extends Host {
     publish(client -> new Event.PrimaryLeaves(client.link(), client.attempt(), farewell));
   }
 
-  private void publish(String payload) {
+  /** PUBLISH on the channel of hellos. */
+  public void publish(String payload) {
     publish(client -> new Event.HelloHeard(client.link(), client.attempt(), payload));
   }
 

@@ -106,6 +106,17 @@ final class Participant {
     return Optional.empty();
   }
 
+  Optional<String> remove(String id) {
+    View view = led().orElseThrow();
+    if (me.replication().offsetOf(id) >= 0) {
+      return Optional.of("ERR running: stop it first");
+    }
+    view.newestSet().members().stream()
+        .filter(member -> member.id().equals(id))
+        .forEach(member -> amend(view.propose(view.newestSet().without(member))));
+    return Optional.empty();
+  }
+
   void commit() {
     led().map(view -> view.commit(id -> me.replication().offsetOf(id) >= 0)).ifPresent(this::amend);
   }

@@ -416,6 +416,13 @@ public final class Supervisor extends Member {
               answer(from, question, state);
             }
           });
+    } else if (request instanceof Request.TellRemovals tell) {
+      ask(
+          id -> new Event.RemovalsTold(id, tell.name(), tell.removals()),
+          reply ->
+              from.back(
+                  new Event.RemovalsAnswered(
+                      from.link(), attempt, tell.primaryId(), tell.revision(), reply == Reply.OK)));
     } else if (request instanceof Request.PauseFailovers pause) {
       ask(
           id ->

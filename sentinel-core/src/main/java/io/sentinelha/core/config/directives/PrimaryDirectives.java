@@ -15,6 +15,7 @@ import io.sentinelha.core.engine.DurableState.Primary;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Removal;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.core.engine.WriteSafety;
 import io.sentinelha.core.engine.ZoneSettings;
@@ -178,6 +179,19 @@ public final class PrimaryDirectives {
               PrimaryDirectives::pause,
               primary -> primary.pause().map(PrimaryDirectives::words).stream().toList(),
               draft -> draft.pause = Optional.empty()),
+          new StateDirective<>(
+              Directive.primary(
+                      "removal",
+                      "<kind> <subject> <stamp> <state>",
+                      "",
+                      "a replica or supervisor that was removed by a command")
+                  .own(),
+              Removal.WORDS,
+              Removal.WORDS,
+              Shape.MANY,
+              PrimaryDirectives::removal,
+              primary -> primary.removals().stream().map(Removal::words).toList(),
+              draft -> draft.removals.clear()),
           text(
               Directive.primary(
                       "write-safety",
@@ -357,6 +371,19 @@ public final class PrimaryDirectives {
     long until = args.integer(0, "end", 0, Long.MAX_VALUE);
     long stamp = args.integer(1, "stamp", 0, Long.MAX_VALUE);
     draft.pause = Optional.of(new DurableState.Pause(stamp, until, args.value(2)));
+  }
+
+  private static void removal(PrimaryDraft draft, Arguments args) throws BadValue {
+    Removal removal =
+        Removal.parse(args.values())
+            .orElseThrow(
+                () ->
+                    new BadValue(
+                        "must be as the supervisor wrote it", String.join(" ", args.values())));
+    if (draft.removals.stream().anyMatch(r -> r.isAbout(removal.kind(), removal.subject()))) {
+      throw BadValue.harmless(SAID, removal.subject());
+    }
+    draft.removals.add(removal);
   }
 
   private static List<String> words(DurableState.Pause pause) {

@@ -4,10 +4,13 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Removal;
 import io.sentinelha.quorum.Epoch;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +28,7 @@ public final class PrimaryDraft {
   public final Map<String, DurableState.Peer> peers = new LinkedHashMap<>();
 
   Optional<DurableState.Pause> pause = Optional.empty();
+  final List<Removal> removals = new ArrayList<>();
 
   /** Where relative names of programs start. */
   final Path directory;
@@ -55,6 +59,7 @@ public final class PrimaryDraft {
         settings.withRenamedCommands(renamedCommands),
         replicas.stream().filter(replica -> !replica.equals(address)).toList(),
         peers.values().stream().filter(peer -> !peer.runId().equals(myId)).toList(),
-        pause);
+        pause,
+        removals);
   }
 }

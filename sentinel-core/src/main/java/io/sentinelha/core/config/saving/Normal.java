@@ -65,7 +65,8 @@ public final class Normal {
         of(primary.settings()),
         List.copyOf(replicas),
         peers(primary.peers(), myId),
-        primary.pause());
+        primary.pause(),
+        primary.removals());
   }
 
   private static List<Peer> peers(List<Peer> peers, String myId) {

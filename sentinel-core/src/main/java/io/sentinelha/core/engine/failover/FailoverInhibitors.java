@@ -30,7 +30,9 @@ public final class FailoverInhibitors {
     }
     return isCooling
         ? Optional.of(new Restraint(rested, "the last failover is younger than failover-cooldown"))
-        : LockedPrimary.kept(ctx, primary).or(() -> LastPrimary.awaited(ctx, primary));
+        : Pauses.afterResume(ctx, primary)
+            .or(() -> LockedPrimary.kept(ctx, primary))
+            .or(() -> LastPrimary.awaited(ctx, primary));
   }
 
   /** Whether a primary that is objectively down must wait; that is told once. */

@@ -4,10 +4,13 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
+import io.sentinelha.core.engine.Restraint;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.FailoverPause;
 import io.sentinelha.core.engine.model.Notices;
+import io.sentinelha.core.engine.model.Pace;
 import io.sentinelha.core.engine.model.PauseRequest;
 import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -47,6 +50,7 @@ public final class Pauses {
           FailoverInhibitors.of(ctx, primary).map(r -> FailoverInhibitors.words(ctx, r)).orElse("");
       ctx.announce(Notices.primary(Level.WARNING, "+failover-paused", primary, words));
     } else if (wasActive) {
+      primary.resumedAt = ctx.now;
       tellOfEnd(ctx, primary, "resumed by an operator");
     }
     long version = primary.touchDurable();
@@ -61,8 +65,30 @@ public final class Pauses {
   }
 
   private static void tellOfEnd(Context ctx, WatchedPrimary primary, String why) {
+    primary.node().wantInfo(); // A restart after this INFO is not the operator's.
     String words = " reason=\"" + why + "\"";
     ctx.announce(Notices.primary(Level.WARNING, "-failover-paused", primary, words));
+  }
+
+  /**
+   * An operator may resume right after starting the master, before this supervisor has reconnected
+   * to it. So the failover waits for one more attempt to connect.
+   */
+  static Optional<Restraint> afterResume(Context ctx, WatchedPrimary primary) {
+    return primary.isDown() && mayNotHaveReconnected(ctx, primary)
+        ? Optional.of(
+            new Restraint(
+                reconnectedBy(ctx, primary),
+                "the pause has just ended, and the master may be back"))
+        : Optional.empty();
+  }
+
+  private static boolean mayNotHaveReconnected(Context ctx, WatchedPrimary primary) {
+    return primary.resumedAt != Times.NEVER && ctx.now < reconnectedBy(ctx, primary);
+  }
+
+  private static long reconnectedBy(Context ctx, WatchedPrimary primary) {
+    return primary.resumedAt + 2 * Pace.reconnect(ctx, primary.settings.downAfterMillis(), 0);
   }
 
   /** A peer has answered. */
@@ -79,6 +105,12 @@ public final class Pauses {
       primary.pause = primary.pause.ended();
       primary.touchDurable();
       tellOfEnd(ctx, primary, "its time is over");
+    }
+    // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
+    if (primary.pause.isActive(ctx.now) && ServerViews.mode(primary) == ServerViews.Mode.NONE) {
+      primary.node().restartTracker.expectRestart(true);
+    } else if (primary.node().link.isRefused() && !mayNotHaveReconnected(ctx, primary)) {
+      primary.node().restartTracker.expectRestart(false);
     }
     FailoverInhibitors.of(ctx, primary).ifPresent(restraint -> deadline.at(restraint.until()));
     if (ctx.now < primary.pause.until()) {

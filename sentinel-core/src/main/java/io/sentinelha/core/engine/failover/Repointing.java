@@ -70,7 +70,7 @@ public final class Repointing {
       ctx.announce(Notices.primary(Level.WARNING, "+failover-end-for-timeout", primary));
     } else {
       pointMore(ctx, primary, stage);
-      if (!isComplete(primary, stage)) {
+      if (!isComplete(ctx, primary, stage)) {
         return;
       }
     }
@@ -171,6 +171,7 @@ public final class Repointing {
       boolean open =
           replica != stage.promoted()
               && !replica.isAliasOf(stage.promoted())
+              && !replica.isDetached(ctx.now)
               && replica.task().reconfiguration() == Reconfiguration.NONE;
       if (underWay < primary.settings.parallelSyncs() && open && replica.link.canSend(1)) {
         point(ctx, primary, replica, stage.promoted().address);
@@ -188,7 +189,7 @@ public final class Repointing {
           replica != stage.promoted()
               && (replica.task().reconfiguration() == Reconfiguration.NONE
                   || replica.task().reconfiguration() == Reconfiguration.IN_PROGRESS);
-      if (untold && replica.link.canSend(1)) {
+      if (untold && !replica.isDetached(ctx.now) && replica.link.canSend(1)) {
         point(ctx, primary, replica, stage.promoted().address);
         ctx.announce(Notices.node(Level.NOTICE, "+slave-reconf-sent-be", primary, replica));
         primary.observer.noteNode(What.REPLICA_TOLD, replica);
@@ -246,10 +247,10 @@ public final class Repointing {
     return Math.max(primary.configEpoch.value(), ServerViews.promised(node).epoch());
   }
 
-  private static boolean isComplete(WatchedPrimary primary, Reconfiguring stage) {
+  private static boolean isComplete(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     return primary.replicas().stream()
         .filter(r -> r != stage.promoted() && !r.isDown() && !r.isAliasOf(stage.promoted()))
-        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE);
+        .allMatch(r -> r.task().reconfiguration() == Reconfiguration.DONE || r.isDetached(ctx.now));
   }
 
   private static void finish(Context ctx, WatchedPrimary primary, Reconfiguring stage) {

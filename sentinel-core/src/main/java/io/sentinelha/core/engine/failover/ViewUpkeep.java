@@ -116,7 +116,11 @@ public final class ViewUpkeep {
   private static void reattach(Context ctx, DataNode node, NextDeadline deadline) {
     WatchedPrimary primary = node.primary;
     boolean isReplica = node.role().reported() == Role.REPLICA;
-    if (node == primary.node() || (isReplica && node.followsPrimary())) {
+    boolean mayStayDetached =
+        node.isDetached(ctx.now)
+            && primary.node().info().attached().size()
+                >= primary.settings.enforcedGuard().syncReplicas();
+    if (node == primary.node() || (isReplica && node.followsPrimary()) || mayStayDetached) {
       node.roleRetry.over();
       return;
     }

@@ -17,6 +17,8 @@ import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.PromiseRound;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.RemovalOrders;
+import io.sentinelha.core.engine.failover.Removals;
 import io.sentinelha.core.engine.failover.ReplicaSelection;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Voting;
@@ -204,6 +206,9 @@ public final class Engine {
                 node.writesPaused(e.error(), ctx.now);
                 PlannedFailover.answered(ctx, node, e.error());
               });
+    } else if (event instanceof Event.MemberRemoved e) {
+      present(e.link(), e.attempt())
+          .ifPresent(node -> RemovalOrders.answered(ctx, node, e.error()));
     } else if (event instanceof Event.ProtocolAnswered e) {
       present(e.link(), e.attempt()).ifPresent(node -> PromiseRound.answered(ctx, node, e));
     } else {
@@ -223,10 +228,14 @@ public final class Engine {
       presentPeer(e.link(), e.attempt())
           .flatMap(peer -> peer.stateOf(e.primaryId()))
           .ifPresent(peerState -> Pauses.answered(peerState, e));
+    } else if (event instanceof Event.RemovalsAnswered e) {
+      presentPeer(e.link(), e.attempt())
+          .flatMap(peer -> peer.stateOf(e.primaryId()))
+          .ifPresent(peerState -> Removals.answered(peerState, e));
     } else if (event instanceof Event.HelloHeard e) {
       onHelloHeard(e);
     } else if (event instanceof Event.HelloTold e) {
-      hellos.hear(e.payload());
+      hellos.hear(e.payload(), true);
     } else if (event instanceof Event.PrimaryLeaves e) {
       node(e.link(), ChannelKind.PUBSUB, e.attempt())
           .ifPresent(
@@ -265,6 +274,10 @@ public final class Engine {
       operations.switchover(e);
     } else if (event instanceof Event.PauseFailovers e) {
       operations.pauseFailovers(e);
+    } else if (event instanceof Event.RemoveNode e) {
+      operations.removeNode(e);
+    } else if (event instanceof Event.RemovalsTold e) {
+      operations.removalsTold(e);
     } else if (event instanceof Event.FlushConfig e) {
       operations.flushConfig(e);
     } else if (event instanceof Event.ChangeIdentity e) {
@@ -435,7 +448,7 @@ public final class Engine {
         .ifPresent(
             node -> {
               node.link.heardOnPubsub(ctx.now);
-              hellos.hear(e.payload());
+              hellos.hear(e.payload(), false);
             });
   }
 

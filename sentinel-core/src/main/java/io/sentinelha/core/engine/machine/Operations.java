@@ -18,6 +18,8 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
+import io.sentinelha.core.engine.failover.RemovalOrders;
+import io.sentinelha.core.engine.failover.Removals;
 import io.sentinelha.core.engine.failover.Situation;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.model.DataNode;
@@ -98,6 +100,7 @@ final class Operations {
           ctx.announce(Notices.primary(Level.WARNING, "-monitor", p));
           PlannedFailover.cancel(ctx, p);
           Pauses.answer(ctx, p);
+          RemovalOrders.answer(ctx, p, new Reply.Refused(NO_SUCH_PRIMARY));
           directory.remove(p);
           ctx.answerWhenSafe(order.requestId());
         });
@@ -208,6 +211,15 @@ final class Operations {
 
   void pauseFailovers(Event.PauseFailovers order) {
     find(order.requestId(), order.name()).ifPresent(primary -> Pauses.take(ctx, primary, order));
+  }
+
+  void removeNode(Event.RemoveNode order) {
+    find(order.requestId(), order.name())
+        .ifPresent(primary -> RemovalOrders.take(ctx, primary, order));
+  }
+
+  void removalsTold(Event.RemovalsTold told) {
+    find(told.requestId(), told.name()).ifPresent(primary -> Removals.merge(ctx, primary, told));
   }
 
   /** One that could be failed over now; if there is none, whoever asks is told why. */

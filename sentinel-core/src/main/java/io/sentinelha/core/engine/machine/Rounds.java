@@ -9,6 +9,8 @@ import io.sentinelha.core.engine.failover.Failback;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.RemovalOrders;
+import io.sentinelha.core.engine.failover.Removals;
 import io.sentinelha.core.engine.failover.Standby;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.ViewUpkeep;
@@ -18,15 +20,20 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.watch.DownDetection;
 import io.sentinelha.core.engine.watch.GuardKeeper;
 import io.sentinelha.core.engine.watch.Heartbeats;
+import io.sentinelha.core.engine.watch.HelloHandler;
 
 /** Calls the rules, in a fixed order, for what something happened to or what is due. */
 final class Rounds {
 
   private final Context ctx;
+  private final Directory directory;
   private final Heartbeats heartbeats;
+  private final HelloHandler hellos;
 
   Rounds(Context ctx, Directory directory) {
     this.ctx = ctx;
+    this.directory = directory;
+    this.hellos = new HelloHandler(ctx, directory);
     this.heartbeats = new Heartbeats(ctx, directory.nodes());
   }
 
@@ -45,6 +52,9 @@ final class Rounds {
 
   private void look(WatchedPrimary primary, NextDeadline deadline) {
     primary.looked();
+    hellos.review(primary, deadline);
+    Removals.run(ctx, directory, primary, deadline);
+    RemovalOrders.run(ctx, primary, deadline);
     Pauses.run(ctx, primary, deadline);
     if (!ctx.tilt.isActive()) {
       DownDetection.run(ctx, primary, deadline);

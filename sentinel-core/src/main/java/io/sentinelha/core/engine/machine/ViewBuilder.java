@@ -2,6 +2,7 @@ package io.sentinelha.core.engine.machine;
 
 import io.sentinelha.core.engine.Eligibility;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.SupervisorView;
 import io.sentinelha.core.engine.SupervisorView.NodeView;
 import io.sentinelha.core.engine.SupervisorView.PeerView;
@@ -82,7 +83,8 @@ final class ViewBuilder {
         primary.observer.lastLoss(),
         primary.observer.outage(),
         eligibility,
-        zones(primary));
+        zones(primary),
+        primary.ignoredHellos.values().stream().filter(IgnoredHello::isLogged).toList());
   }
 
   private Map<Endpoint, String> zones(WatchedPrimary primary) {

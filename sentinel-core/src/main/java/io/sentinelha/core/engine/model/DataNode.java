@@ -54,6 +54,10 @@ public final class DataNode {
   private LastInfo info = LastInfo.NONE;
   private String infoText = "";
   private OffsetLog offsets = OffsetLog.EMPTY;
+
+  /** Whether the node was not seen replicating from the master since the last failover. */
+  private boolean awaitsRepointing;
+
   private NodeHealth health = NodeHealth.UNKNOWN;
   private ObservedRole role;
   private NodeTask task = NodeTask.NONE;
@@ -239,12 +243,33 @@ public final class DataNode {
     if (followsPrimary()) {
       role = role.withHistory(role.hasLed(), role.hasFollowed() || reply.linkUp().orElse(false));
     }
+    if (followsPrimary() && reply.role().equals(Optional.of(Role.REPLICA))) {
+      awaitsRepointing = false;
+    }
     boolean lostMaster = before.replicationUp() && !info.replicationUp() && followsPrimary();
     if (lostMaster || (info.keepsMore() && !before.keepsMore())) {
       primary.node().wantInfo(); // The master may have been demoted, or restarted with less data.
     }
 
     restartTracker.reported(this, now);
+  }
+
+  /**
+   * Whether failovers are paused and this replica has left the master, though no failover explains
+   * that. An operator did it, so its role is left alone until the pause ends.
+   */
+  public boolean isDetached(long now) {
+    return primary.pause.isActive(now)
+        && this != primary.node()
+        && !awaitsRepointing
+        && !task.beingPromoted()
+        && task.reconfiguration() == NodeTask.Reconfiguration.NONE
+        && info.receivedAt() != Times.NEVER
+        && (role.reported() == Role.PRIMARY || !followsPrimary());
+  }
+
+  void masterMoved() {
+    awaitsRepointing = true;
   }
 
   public boolean followsPrimary() {
@@ -328,6 +353,7 @@ public final class DataNode {
     infoPoll = archive.value(InfoPoll.class, infoPoll);
     guardPoll = archive.value(GuardPoll.class, guardPoll);
     writePause = archive.value(WritePause.class, writePause);
+    awaitsRepointing = archive.flag(awaitsRepointing);
     link.pass(archive);
     hello.pass(archive);
     roleRetry.pass(archive);

@@ -40,7 +40,8 @@ public final class PeerState {
 
   private long voteAskedIn = -1;
   public final HelloTurn hello = new HelloTurn();
-  public final PauseTurn pause = new PauseTurn();
+  public final PeerDelivery pause = new PeerDelivery();
+  public final PeerDelivery removals = new PeerDelivery();
 
   PeerState(WatchedPrimary primary, Peer peer) {
     this.primary = primary;
@@ -172,6 +173,7 @@ public final class PeerState {
     askedAt = Times.NEVER;
     hello.connectionRenewed();
     pause.connectionRenewed();
+    removals.connectionRenewed();
   }
 
   void pass(Archive archive) {
@@ -190,6 +192,7 @@ public final class PeerState {
     metAt = archive.number(metAt);
     askBy = archive.number(askBy);
     pause.pass(archive);
+    removals.pass(archive);
   }
 
   /** The primary moved: what was said about the old one is void. */

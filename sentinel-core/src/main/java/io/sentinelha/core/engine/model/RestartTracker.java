@@ -23,8 +23,20 @@ public final class RestartTracker {
   /** Since when the primary serves and has data. */
   private long servingSince = Times.NEVER;
 
+  /** Whether failovers were paused at some time since the node's last INFO with its data loaded. */
+  private boolean wasPaused;
+
+  /** Whether the node has yet to report its data after a restart. */
+  private boolean isFirstReport;
+
+  /** A restart during a pause is the operator's, even if it is noticed only after the pause. */
+  public void expectRestart(boolean isPaused) {
+    wasPaused = isPaused;
+  }
+
   /** The primary was restarted; this is what it had said last. */
   public void begin(DataNode before, NodeInfo now) {
+    isFirstReport = true;
     servingSince = Times.NEVER;
     if (!before.role().hasLed()) {
       return; // It said that as a replica, and may have been promoted after the restart.
@@ -47,6 +59,14 @@ public final class RestartTracker {
 
   /** The node reported. */
   void reported(DataNode node, long now) {
+    if (!node.info().isLoading()) {
+      // An empty master is no restored backup, but a server that has lost its files.
+      if (wasPaused && isFirstReport && node.info().keys().orElse(0) > 0) {
+        over();
+      }
+      isFirstReport = false;
+      wasPaused = false;
+    }
     if (history.isEmpty() || node.info().isLoading() || node.info().keys().orElse(0) == 0) {
       servingSince = Times.NEVER;
     } else if (servingSince == Times.NEVER) {
@@ -107,6 +127,8 @@ public final class RestartTracker {
   void pass(Archive archive) {
     history = archive.optional(History.class, history);
     keys = archive.number(keys);
+    wasPaused = archive.flag(wasPaused);
+    isFirstReport = archive.flag(isFirstReport);
     servingSince = archive.number(servingSince);
   }
 }

@@ -5,6 +5,7 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Electorate;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.IgnoredHello;
 import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.PrimarySettings;
@@ -70,6 +71,15 @@ public final class WatchedPrimary extends Schedulable {
 
   public FailbackState failback = FailbackState.NONE;
 
+  /** When an operator last ended a pause. */
+  public long resumedAt = Times.NEVER;
+
+  public final RemovalLog removals;
+  public Optional<RemovalRequest> removalRequest = Optional.empty();
+
+  /** By the sender's id. */
+  public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
+
   /** When the last failover ended, or was heard of. */
   public long movedAt = Times.NEVER;
 
@@ -110,6 +120,7 @@ public final class WatchedPrimary extends Schedulable {
     this.id = id;
     this.observer = observers.make(ctx, this);
     this.name = from.name();
+    this.removals = new RemovalLog(from.removals());
     this.settings = from.settings();
     this.configEpoch = from.configEpoch();
     this.votes = Votes.afterRestart(from.leaderEpoch());
@@ -152,6 +163,12 @@ public final class WatchedPrimary extends Schedulable {
     pause = archive.value(FailoverPause.class, pause);
     pauseRequest = archive.optional(PauseRequest.class, pauseRequest);
     failback = archive.value(FailbackState.class, failback);
+    archive
+        .list(IgnoredHello.class, List.copyOf(ignoredHellos.values()))
+        .forEach(ignored -> ignoredHellos.put(ignored.hello().runId(), ignored));
+    resumedAt = archive.number(resumedAt);
+    removals.pass(archive);
+    removalRequest = archive.optional(RemovalRequest.class, removalRequest);
     movedAt = archive.number(movedAt);
     isHeldBack = archive.flag(isHeldBack);
     standby = archive.optional(SwitchoverVote.class, standby);
@@ -417,6 +434,10 @@ public final class WatchedPrimary extends Schedulable {
 
   private void forgetDouble(DataNode replica) {
     ctx.announce(Notices.node(Level.NOTICE, "-duplicate-slave", this, replica));
+    forget(replica);
+  }
+
+  public void forget(DataNode replica) {
     drop(replica);
     replicas.remove(replica.address);
     changed();
@@ -443,6 +464,7 @@ public final class WatchedPrimary extends Schedulable {
     dropNodes();
     node = meet(address, Role.PRIMARY, ctx.newLink());
     replicas.clear();
+    ignoredHellos.clear();
     forgetJudgements();
     touchDurable();
   }
@@ -453,6 +475,7 @@ public final class WatchedPrimary extends Schedulable {
    */
   public void moveTo(Endpoint to) {
     movedAt = ctx.now;
+    nodes().stream().filter(n -> !n.isDetached(ctx.now)).forEach(DataNode::masterMoved);
     DataNode former = node;
     List<DataNode> others = new ArrayList<>(replicas.values());
     DataNode next = replicas.get(to);
@@ -552,7 +575,15 @@ public final class WatchedPrimary extends Schedulable {
             .map(o -> new DurableState.Peer(o.peer.runId, o.peer.address))
             .toList();
     return new DurableState.Primary(
-        name, address, configEpoch, votes.epoch(), settings, others, peers, pause.durable());
+        name,
+        address,
+        configEpoch,
+        votes.epoch(),
+        settings,
+        others,
+        peers,
+        pause.durable(),
+        removals.all());
   }
 
   // The regular look.

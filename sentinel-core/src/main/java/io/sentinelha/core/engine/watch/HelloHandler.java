@@ -3,9 +3,13 @@ package io.sentinelha.core.engine.watch;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.IgnoredHello;
+import io.sentinelha.core.engine.IgnoredHello.Reason;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Notice.Level;
 import io.sentinelha.core.engine.context.Context;
+import io.sentinelha.core.engine.context.NextDeadline;
+import io.sentinelha.core.engine.failover.Removals;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Directory;
@@ -21,11 +25,20 @@ import java.util.Optional;
 /**
  * Takes in hellos: who else watches a primary, which epoch the group is in, and where the primary
  * is according to a newer configuration. Only a strictly higher configuration epoch moves a
- * primary.
+ * primary, and only if {@link HelloFilter} finds that the hello is about this group.
  *
  * @see "Redis Sentinel's rules: sentinelProcessHelloMessage"
  */
 public final class HelloHandler {
+
+  /** Any client that may publish can make up senders. */
+  private static final int MOST_IGNORED = 16;
+
+  /** How long the nodes have to reply to INFO before a hello is logged as ignored. */
+  private static final long INFO_MILLIS = 1_000;
+
+  /** How long the status shows an ignored hello. */
+  private static final long SHOWN_MILLIS = 300_000;
 
   private final Context ctx;
   private final Directory directory;
@@ -35,7 +48,12 @@ public final class HelloHandler {
     this.directory = directory;
   }
 
-  public void hear(String payload) {
+  /**
+   * Takes in one hello.
+   *
+   * @param isDirect whether it came from the sender itself, and not through a node's channel
+   */
+  public void hear(String payload, boolean isDirect) {
     Optional<Hello> parsed = Hello.parse(payload);
     if (parsed.isEmpty()) {
       return;
@@ -53,7 +71,7 @@ public final class HelloHandler {
         ctx.currentEpoch.believes(hello.currentEpoch())
             && ctx.currentEpoch.believes(hello.configEpoch());
     if (primary.isPresent() && credible) {
-      take(primary.get(), hello);
+      take(primary.get(), hello, isDirect);
     }
   }
 
@@ -71,7 +89,63 @@ public final class HelloHandler {
     }
   }
 
-  private void take(WatchedPrimary primary, Hello hello) {
+  private void take(WatchedPrimary primary, Hello hello, boolean isDirect) {
+    boolean isKnown = HelloFilter.isKnown(ctx, primary, hello);
+    boolean isNewer = hello.configEpoch() > primary.configEpoch.value();
+    if ((isNewer || !isKnown) && !primary.has(primary.known(hello.primary()))) {
+      ctx.isClear(hello.primary().host(), primary.name); // Starts the lookup of a new name.
+    }
+    Optional<IgnoredHello> earlier = Optional.ofNullable(primary.ignoredHellos.get(hello.runId()));
+    long since = earlier.map(IgnoredHello::since).orElse(ctx.now);
+    Optional<Reason> objection = HelloFilter.objection(ctx, primary, hello, since, isDirect);
+    if (objection.isEmpty()) {
+      primary.ignoredHellos.remove(hello.runId());
+    } else if (isKnown || earlier.isPresent() || primary.ignoredHellos.size() < MOST_IGNORED) {
+      boolean isLogged = earlier.filter(IgnoredHello::isLogged).isPresent();
+      primary.ignoredHellos.put(
+          hello.runId(), new IgnoredHello(hello, objection.get(), since, ctx.now, isLogged));
+      // The nodes may replicate from that server by now.
+      primary.nodes().stream()
+          .filter(node -> earlier.isEmpty() || !node.hasInfoSince(ctx.now, INFO_MILLIS))
+          .forEach(DataNode::wantInfo);
+      primary.touch();
+    }
+    // A supervisor of another group must not become a voter here, nor be sent hellos.
+    if (isKnown || !objection.equals(Optional.of(Reason.UNRELATED))) {
+      apply(primary, hello, objection.isEmpty()).heard(new Epoch(hello.configEpoch()), ctx.now);
+    }
+  }
+
+  /** Judges the ignored hellos again, by what the nodes and the other peers have said since. */
+  public void review(WatchedPrimary primary, NextDeadline deadline) {
+    if (primary.ignoredHellos.isEmpty()) {
+      return;
+    }
+    for (IgnoredHello ignored : List.copyOf(primary.ignoredHellos.values())) {
+      Hello hello = ignored.hello();
+      if (deadline.due(ctx.now, ignored.heardAt() + SHOWN_MILLIS)) {
+        primary.ignoredHellos.remove(hello.runId());
+      } else if (HelloFilter.objection(ctx, primary, hello, ignored.since(), false).isEmpty()) {
+        primary.ignoredHellos.remove(hello.runId());
+        if (hello.configEpoch() > primary.configEpoch.value()) {
+          apply(primary, hello, true);
+        }
+      } else if (!ignored.isLogged() && deadline.due(ctx.now, ignored.since() + INFO_MILLIS)) {
+        primary.ignoredHellos.put(hello.runId(), ignored.logged());
+        String details =
+            " from "
+                + Notices.words(hello.from())
+                + " names "
+                + Notices.words(hello.primary())
+                + " reason=\""
+                + ignored.reason().text()
+                + "\"";
+        ctx.announce(Notices.primary(Level.WARNING, "-hello-ignored", primary, details));
+      }
+    }
+  }
+
+  private PeerState apply(WatchedPrimary primary, Hello hello, boolean mayMove) {
     boolean known =
         primary
             .peerState(hello.runId())
@@ -86,17 +160,16 @@ public final class HelloHandler {
       ctx.durability.whenSafe(ctx.durability.change(), List.of(words));
     }
     if (config.isAfter(primary.configEpoch) && hello.primary().isReachable()) {
-      Endpoint to = primary.known(hello.primary());
-      if (primary.has(to) || ctx.isClear(to.host(), primary.name)) {
-        follow(primary, peerState.peer, to, config);
+      if (mayMove) {
+        follow(primary, peerState.peer, primary.known(hello.primary()), config);
       }
     }
-    peerState.heard(config, ctx.now);
     if (newer || !known || primary.drain() != WriteDrain.NONE) {
       primary.touch();
     } else {
       primary.viewChanged();
     }
+    return peerState;
   }
 
   /** Finds the sender among those that watch the primary, or makes its acquaintance. */
@@ -105,6 +178,7 @@ public final class HelloHandler {
     if (known.isPresent() && known.get().peer.address.equals(hello.from())) {
       return known.get();
     }
+    Removals.heardFrom(primary, hello.runId());
     boolean moved = known.isPresent();
     if (moved) {
       directory.forget(known.get());

@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.failover.Promotion;
+import io.sentinelha.core.engine.failover.Removals;
 import io.sentinelha.core.engine.failover.Repointing;
 import io.sentinelha.core.engine.failover.ServerViews;
 import io.sentinelha.core.engine.model.DataNode;
@@ -88,6 +89,9 @@ public final class Reports {
   private static void takeReplicas(Context ctx, WatchedPrimary primary, NodeInfo info) {
     Map<Endpoint, Endpoint> places = primary.places();
     primary.forgetDoubles(places);
+    if (info.role().equals(Optional.of(Role.PRIMARY))) {
+      Removals.masterLists(ctx, primary, info.replicas());
+    }
     for (Endpoint said : info.replicas()) {
       Endpoint there = places.getOrDefault(ctx.names.place(said), said);
       addReplica(ctx, primary, ctx.names.mayMean(said, there) ? there : said);
@@ -104,7 +108,9 @@ public final class Reports {
   }
 
   private static void addReplica(Context ctx, WatchedPrimary primary, Endpoint address) {
-    if (!primary.has(address) && ctx.isClear(address.host(), primary.name)) {
+    if (!primary.has(address)
+        && ctx.isClear(address.host(), primary.name)
+        && !Removals.excludes(ctx, primary, address)) {
       primary.addReplica(address);
       primary
           .replica(address)
@@ -159,7 +165,7 @@ public final class Reports {
     if (ServerViews.isManaged(primary) && !(primary.failover() instanceof Reconfiguring)) {
       return; // ViewUpkeep corrects the roles.
     }
-    if (node == primary.node()) {
+    if (node == primary.node() || node.isDetached(ctx.now)) {
       StaleMasterPause.lower(ctx, primary, node);
       return;
     }

@@ -46,6 +46,8 @@ final class ScriptOrderTest {
   @Test
   void aSwitchOfAnotherRunsTheScriptForClients() {
     set("client-reconfig-script", "/c");
+    subject.connect(Subject.PRIMARY);
+    subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379");
     String hello = "10.0.0.9,26379," + "f".repeat(40) + ",5,p,10.0.0.2,6379,5";
     subject.feed(new Event.HelloTold(hello));
 

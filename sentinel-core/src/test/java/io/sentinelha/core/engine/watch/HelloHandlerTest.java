@@ -34,6 +34,16 @@ final class HelloHandlerTest {
     subject.feed(new Event.HelloTold(payload));
   }
 
+  /** The master has the replicas 10.0.0.2 and 10.0.0.3. */
+  private static Subject withReplicas() {
+    Subject subject = Subject.fresh();
+    subject.connect(Subject.PRIMARY);
+    subject.tell(
+        Subject.PRIMARY,
+        "role:master\r\nslave0:ip=10.0.0.2,port=6379\r\nslave1:ip=10.0.0.3,port=6379");
+    return subject;
+  }
+
   private static List<String> peers(Subject subject) {
     return subject.primary().peers().stream().map(p -> p.runId() + "@" + p.address()).toList();
   }
@@ -107,7 +117,7 @@ final class HelloHandlerTest {
 
   @Test
   void onlyAStrictlyHigherConfigurationMovesThePrimary() {
-    Subject subject = Subject.fresh();
+    Subject subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 0, 2, 0));
     assertThat(subject.primary().address()).isEqualTo(Subject.PRIMARY);
@@ -125,13 +135,13 @@ final class HelloHandlerTest {
 
   @Test
   void theFormerPrimaryIsKeptAsAReplica() {
-    Subject subject = Subject.fresh();
+    Subject subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 1, 2, 1));
 
     assertThat(subject.primary().replicas())
         .extracting(SupervisorView.NodeView::address)
-        .containsExactly(Subject.PRIMARY);
+        .containsExactly(new Endpoint("10.0.0.3", 6379), Subject.PRIMARY);
     assertThat(peers(subject)).containsExactly(PEER + "@10.0.1.2:26379");
   }
 

@@ -97,6 +97,9 @@ public record Plan(
   /** In so many runs below lossless, one has a {@link BadReplica}. */
   private static final int SEEDS_PER_BAD_REPLICA = 3;
 
+  /** One of so many runs receives the hellos of another group with the same name. */
+  private static final int SEEDS_PER_OTHER_GROUP = 7;
+
   /** In so many worlds, one promises that no acknowledged write is lost. */
   private static final int SEEDS_PER_PROMISE = 5;
 
@@ -236,6 +239,9 @@ public record Plan(
     }
     if (world.seed % SEEDS_PER_OPERATOR == 0) {
       Operator.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
+    }
+    if (world.seed % SEEDS_PER_OTHER_GROUP == 0 && !settings.isLossless()) {
+      ForeignHellos.come(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
     }
     if (losesADisk(world.seed)) {
       Amnesia.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);

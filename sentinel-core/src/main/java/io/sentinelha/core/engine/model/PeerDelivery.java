@@ -3,8 +3,8 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.context.Times;
 
-/** Whether a peer has heard of the last order about pausing failovers. */
-public final class PauseTurn {
+/** Whether a peer has confirmed the latest version of something, such as a pause. */
+public final class PeerDelivery {
 
   private static final long RETRY_MILLIS = 5_000;
 

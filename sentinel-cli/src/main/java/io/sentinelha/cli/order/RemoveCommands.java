@@ -1,0 +1,77 @@
+package io.sentinelha.cli.order;
+
+import io.sentinelha.cli.base.ClientCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** The commands that remove a replica or a supervisor from a group. */
+public final class RemoveCommands {
+
+  /** Longer than a change of the members or of the replica set waits for the others. */
+  private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private RemoveCommands() {}
+
+  /** SENTINEL REMOVE-REPLICA. */
+  @Command(
+      name = "remove-replica",
+      description = {
+        "Makes all supervisors forget a replica, and leave it alone.",
+        "",
+        "The server itself is not changed: stop it, or send it REPLICAOF NO ONE. It is monitored"
+            + " again when it next connects to the master. In a lossless group of bundled servers,"
+            + " stop it first; it also leaves the replica set."
+      },
+      footer = {"  sentinel remove-replica mymaster 10.0.0.3:6379"})
+  public static final class Replica extends ClientCommand {
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
+    private String name = "";
+
+    @Parameters(index = "1", paramLabel = "HOST:PORT", description = "The replica's address.")
+    private String replica = "";
+
+    @Override
+    public Integer call() {
+      String answer = target.ask(PATIENCE, List.of("REMOVE-REPLICA", name, replica)).text();
+      tell(answer, "RemoveReplica", Map.of("name", name, "replica", replica, "answer", answer));
+      return 0;
+    }
+  }
+
+  /** SENTINEL REMOVE-SUPERVISOR. */
+  @Command(
+      name = "remove-supervisor",
+      description = {
+        "Makes all supervisors stop counting one that is gone for good.",
+        "",
+        "Stop it first; if it is started again, it counts again. With a list of members this is"
+            + " 'sentinel cluster force-leave', which holds for all masters."
+      },
+      footer = {"  sentinel remove-supervisor mymaster 10.0.0.13:26379"})
+  public static final class Supervisor extends ClientCommand {
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The master's name.")
+    private String name = "";
+
+    @Parameters(
+        index = "1",
+        paramLabel = "SUPERVISOR",
+        description = "Its HOST:PORT or id, or its node name in a cluster.")
+    private String supervisor = "";
+
+    @Override
+    public Integer call() {
+      String reply = target.ask(PATIENCE, List.of("REMOVE-SUPERVISOR", name, supervisor)).text();
+      String answer = reply.equals("OK") ? "Removed from the cluster" : reply;
+      tell(
+          answer,
+          "RemoveSupervisor",
+          Map.of("name", name, "supervisor", supervisor, "answer", answer));
+      return 0;
+    }
+  }
+}

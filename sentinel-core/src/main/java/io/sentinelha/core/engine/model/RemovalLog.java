@@ -1,0 +1,67 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.Archive;
+import io.sentinelha.core.engine.Removal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The latest {@link Removal} of each replica and supervisor of one group. */
+public final class RemovalLog {
+
+  /** Beyond this number the oldest records are dropped. */
+  private static final int MOST = 64;
+
+  private List<Removal> records;
+
+  /** Counts the changes that peers must be sent; 0 while there is nothing to send. */
+  private long revision;
+
+  RemovalLog(List<Removal> loaded) {
+    records = loaded;
+    revision = loaded.size();
+  }
+
+  public List<Removal> all() {
+    return records;
+  }
+
+  public long revision() {
+    return revision;
+  }
+
+  public Optional<Removal> find(Removal.Kind kind, String subject) {
+    return records.stream().filter(r -> r.isAbout(kind, subject)).findFirst();
+  }
+
+  /** Adds a record unless a later one is known; returns whether the log has changed. */
+  public boolean merge(Removal news) {
+    Optional<Removal> known = find(news.kind(), news.subject());
+    if (known.isPresent() && !news.supersedes(known.get())) {
+      return false;
+    }
+    List<Removal> next = new ArrayList<>(records);
+    known.ifPresent(next::remove);
+    next.add(news);
+    next.sort(Comparator.comparingLong(Removal::stamp).reversed());
+    List<Removal> kept = List.copyOf(next.subList(0, Math.min(MOST, next.size())));
+    if (!kept.contains(news)) {
+      return false;
+    }
+    records = kept;
+    revision++;
+    return true;
+  }
+
+  /** Notes this supervisor's own observation, which is not sent to peers. */
+  public void detached(Removal removal) {
+    records =
+        records.stream().map(r -> r.equals(removal) ? r.in(Removal.State.DETACHED) : r).toList();
+  }
+
+  void pass(Archive archive) {
+    records = archive.list(Removal.class, records);
+    revision = archive.number(revision);
+  }
+}

@@ -1,0 +1,131 @@
+package io.sentinelha.core.sim;
+
+import static io.sentinelha.core.sim.World.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sentinelha.core.engine.Event;
+import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.sim.DataServer.Start;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What an operator does to the servers while failovers are paused is not undone. */
+final class ChangesDuringPauseTest {
+
+  private static final PrimarySettings SETTINGS =
+      PrimarySettings.defaults(2).withDownAfterMillis(2_000).withFailoverTimeoutMillis(10_000);
+
+  private final World world = World.of(1, 3, 2, SETTINGS);
+  private final DataServer master = world.data(1);
+
+  ChangesDuringPauseTest() {
+    world.addClient(PRIMARY, true, 20);
+    world.until("all know the group", world::isAcquainted, 15_000);
+    world.run(13_000);
+  }
+
+  private void pauseFor(long millis) {
+    world
+        .supervisor(1)
+        .ask(id -> new Event.PauseFailovers(id, PRIMARY, millis, 0, 0, ""), reply -> {});
+  }
+
+  /** The replicas keep the newer data, as while they wait for a full sync. */
+  private void restartMaster(Start with, long downMillis) {
+    world.network.cut(master, world.data(2));
+    world.network.cut(master, world.data(3));
+    master.kill();
+    world.run(downMillis);
+    master.restart(with);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0", "100, 2000", "5000, 0", "5000, 2000"})
+  void aMasterRestartedOnABackupStaysTheMaster(long downMillis, long resumedAfterMillis) {
+    pauseFor(600_000);
+    world.run(500);
+    restartMaster(Start.OLD, downMillis);
+    assertThat(master.data().writes()).isLessThan(world.data(2).data().writes());
+    world.run(resumedAfterMillis);
+    pauseFor(0);
+    world.run(5_000);
+    world.network.heal();
+    world.run(15_000);
+
+    assertThat(world.allName(master)).isTrue();
+    assertThat(world.servers())
+        .allMatch(server -> server.promotions == 0 && (server == master || server.isLinked()));
+  }
+
+  @Test
+  void aMasterThatComesBackEmptyIsReplacedAfterThePause() {
+    pauseFor(600_000);
+    world.run(500);
+    restartMaster(Start.EMPTY, 100);
+    world.run(2_000);
+    pauseFor(0);
+
+    world.until("a replica takes over", () -> !master.isPrimary(), 5_000);
+  }
+
+  @Test
+  void aRestartAfterThePauseIsAnAccidentAgain() {
+    pauseFor(600_000);
+    world.run(500);
+    pauseFor(0);
+    world.run(100);
+    restartMaster(Start.OLD, 100);
+
+    world.until("a replica takes over", () -> !master.isPrimary(), 5_000);
+  }
+
+  @Test
+  void aDetachedReplicaIsReattachedOnlyWhenThePauseEnds() {
+    pauseFor(600_000);
+    world.run(500);
+    world.data(2).follow(Optional.empty());
+    world.data(3).follow(Optional.of(world.data(2).address));
+    world.run(60_000);
+    assertThat(world.data(2).orders + world.data(3).orders).isZero();
+
+    pauseFor(0);
+    world.run(20_000);
+    assertThat(world.data(2).follows()).contains(master.address);
+    assertThat(world.data(3).follows()).contains(master.address);
+  }
+
+  @Test
+  void aFailoverDuringThePauseDemotesTheOldMasterButSparesTheDetachedReplica() {
+    pauseFor(600_000);
+    world.run(500);
+    world.data(3).follow(Optional.empty());
+    world.run(11_000);
+    master.kill();
+    world.run(3_000);
+    world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
+    world.until("the failover ends", () -> world.allName(world.data(2)), 5_000);
+    master.restart();
+    world.run(30_000);
+
+    assertThat(master.follows()).contains(world.data(2).address);
+    assertThat(world.data(3).orders).isZero();
+  }
+
+  @Test
+  void aLosslessGroupSparesADetachedReplicaUnlessWritesNeedIt() {
+    LosslessGroup group = LosslessGroup.of(3).start();
+    group
+        .world
+        .supervisor(1)
+        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 600_000, 0, 0, ""), reply -> {});
+    group.world.run(500);
+    group.server(3).follow(Optional.empty());
+    group.world.run(30_000);
+    assertThat(group.server(3).isPrimary()).isTrue();
+
+    group.server(2).kill();
+    group.world.until("it is reattached", group.server(3)::isLinked, 15_000);
+  }
+}

@@ -1,0 +1,50 @@
+package io.sentinelha.core.sim.fault;
+
+import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.core.engine.Hello;
+import io.sentinelha.core.engine.Notice;
+import io.sentinelha.core.sim.DataServer;
+import io.sentinelha.core.sim.Member;
+import io.sentinelha.core.sim.Observer;
+import io.sentinelha.core.sim.Violation;
+import io.sentinelha.core.sim.World;
+import java.util.SplittableRandom;
+
+/** A tool copies the hellos of another group's three supervisors to one server, for a while. */
+final class ForeignHellos implements Observer {
+
+  private static final long SALT = 0xf0e16L;
+  private static final long PERIOD_MILLIS = 2_000;
+  private static final Endpoint OTHER_MASTER = new Endpoint("10.8.0.1", 6379);
+
+  private final World world;
+
+  private ForeignHellos(World world) {
+    this.world = world;
+  }
+
+  static void come(World world, long from, long within) {
+    world.observe(new ForeignHellos(world));
+    SplittableRandom random = new SplittableRandom(world.seed ^ SALT);
+    DataServer server = world.servers().get(random.nextInt(world.servers().size()));
+    long epoch = random.nextInt(20);
+    for (long at = random.nextLong(within); at < within; at += PERIOD_MILLIS) {
+      world.scheduler.in(from + at, () -> publish(server, epoch));
+    }
+  }
+
+  private static void publish(DataServer server, long epoch) {
+    for (int i = 1; i <= 3 && server.isRunning(); i++) {
+      Endpoint sender = new Endpoint("10.8.1." + i, 26379);
+      String id = Integer.toString(i).repeat(40);
+      server.publish(new Hello(sender, id, epoch, server.group, OTHER_MASTER, epoch).format());
+    }
+  }
+
+  @Override
+  public void announced(Member who, Notice notice) {
+    if (notice.details().contains(" 10.8.") && !notice.event().equals("-hello-ignored")) {
+      throw new Violation(world, "another group's hellos change nothing", who + " " + notice);
+    }
+  }
+}
