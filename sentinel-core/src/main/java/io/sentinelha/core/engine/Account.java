@@ -82,7 +82,8 @@ public record Account(
     ORDERED("ordered by an operator"),
     UNSEEN("not seen by this supervisor itself"),
     WENT_BACK("restarted, and came back without data that it had"),
-    NO_TERM("the master of a lossless group needs a new term");
+    NO_TERM("the master of a lossless group needs a new term"),
+    ISOLATED("refuses writes, because none of its healthy replicas can replicate from it");
 
     private final String text;
 

@@ -43,6 +43,8 @@ import java.util.OptionalLong;
  * @param keys in all databases; empty when it does not say
  * @param goodReplicas replicas that a guarded primary finds recent enough
  * @param text the INFO as it came
+ * @param changes writes since the last snapshot; replication pings and PUBLISH do not count
+ * @param isFailingOver whether a FAILOVER command is pending, so that it refuses REPLICAOF
  */
 public record NodeInfo(
     Optional<String> runId,
@@ -69,7 +71,9 @@ public record NodeInfo(
     boolean abstains,
     long fencedIn,
     boolean isLongUp,
-    Optional<Report> report) {
+    Optional<Report> report,
+    long changes,
+    boolean isFailingOver) {
 
   /** So long after its start, what a primary took since counts for more than what it lost. */
   public static final long SETTLED_MILLIS = 60_000;
@@ -107,7 +111,9 @@ public record NodeInfo(
         abstains,
         fencedIn,
         isLongUp,
-        report);
+        report,
+        changes,
+        isFailingOver);
   }
 
   /** Reads the text of an INFO reply; lines that make no sense are passed over. */
@@ -140,6 +146,8 @@ public record NodeInfo(
     private long fencedIn;
     private boolean isLongUp;
     private boolean isBundled;
+    private long changes;
+    private boolean isFailingOver;
     private final Map<String, String> protocol = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
     private Optional<String> replId = Optional.empty();
@@ -177,6 +185,8 @@ public record NodeInfo(
             protocol.put(key, value);
         case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
         case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
+        case "rdb_changes_since_last_save" -> changes = number(value).orElse(0);
+        case "master_failover_state" -> isFailingOver = !value.equals("no-failover");
         case "loading" -> isLoading = value.equals("1");
         case "sentinelha_version" -> isOurKind = true;
         case "sentinelha_votes" -> abstains = value.equals("0");
@@ -303,7 +313,9 @@ public record NodeInfo(
           abstains,
           fencedIn,
           isLongUp,
-          isBundled ? Optional.of(report()) : Optional.empty());
+          isBundled ? Optional.of(report()) : Optional.empty(),
+          changes,
+          isFailingOver);
     }
 
     private Report report() {

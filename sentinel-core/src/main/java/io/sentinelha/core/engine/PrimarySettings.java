@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param writeSafety what is done beyond that for acknowledged writes
  * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
  * @param zones where the nodes are, and where the master should be
+ * @param postponesOnWrites whether a failover is postponed while replicas receive client writes
  */
 public record PrimarySettings(
     int quorum,
@@ -48,7 +49,8 @@ public record PrimarySettings(
     long failoverCooldownMillis,
     WriteSafety writeSafety,
     long priorityMaxLagMillis,
-    ZoneSettings zones) {
+    ZoneSettings zones,
+    boolean postponesOnWrites) {
 
   public static final long DEFAULT_DOWN_AFTER_MILLIS = 30_000;
   public static final long DEFAULT_FAILOVER_TIMEOUT_MILLIS = 180_000;
@@ -107,7 +109,8 @@ public record PrimarySettings(
         failoverCooldownMillis,
         writeSafety,
         DEFAULT_PRIORITY_MAX_LAG_MILLIS,
-        ZoneSettings.DEFAULT);
+        ZoneSettings.DEFAULT,
+        true);
   }
 
   /** The defaults of Redis Sentinel. */
@@ -218,6 +221,10 @@ public record PrimarySettings(
     return copy(c -> c.zones = value);
   }
 
+  public PrimarySettings withPostponesOnWrites(boolean value) {
+    return copy(c -> c.postponesOnWrites = value);
+  }
+
   public PrimarySettings withGuard(Guard value) {
     return copy(c -> c.guard = value);
   }
@@ -257,6 +264,7 @@ public record PrimarySettings(
     private WriteSafety writeSafety;
     private long priorityMaxLagMillis;
     private ZoneSettings zones;
+    private boolean postponesOnWrites;
 
     private Draft(PrimarySettings from) {
       quorum = from.quorum;
@@ -276,6 +284,7 @@ public record PrimarySettings(
       writeSafety = from.writeSafety;
       priorityMaxLagMillis = from.priorityMaxLagMillis;
       zones = from.zones;
+      postponesOnWrites = from.postponesOnWrites;
     }
 
     private PrimarySettings freeze() {
@@ -296,7 +305,8 @@ public record PrimarySettings(
           failoverCooldownMillis,
           writeSafety,
           priorityMaxLagMillis,
-          zones);
+          zones,
+          postponesOnWrites);
     }
   }
 }

@@ -81,9 +81,19 @@ public sealed interface Request
    * @param plain the role change alone first and the rest outside of a transaction, for servers on
    *     which one of the other commands is renamed or forbidden and spoils the transaction
    * @param epoch in a lossless group: a node that has seen a later epoch refuses
+   * @param abortsFailover whether FAILOVER ABORT goes first
    */
-  record ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain, OptionalLong epoch)
+  record ChangeRole(
+      Optional<Endpoint> primary,
+      Guard guard,
+      boolean plain,
+      OptionalLong epoch,
+      boolean abortsFailover)
       implements Request {
+    public ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain, OptionalLong epoch) {
+      this(primary, guard, plain, epoch, false);
+    }
+
     public ChangeRole(Optional<Endpoint> primary, Guard guard, boolean plain) {
       this(primary, guard, plain, OptionalLong.empty());
     }

@@ -92,6 +92,8 @@ public final class SettingOptions {
       case "promotion-order" -> s.withOffsetFirst(isFirst(name, value, "offset", "priority"));
       case "priority-max-lag" -> s.withPriorityMaxLagMillis(number(name, value, 0));
       case "failover-pauses-writes" -> s.withFailsOverAtOnce(!isFirst(name, value, "yes", "no"));
+      case "postpone-failover-on-writes" ->
+          s.withPostponesOnWrites(isFirst(name, value, "yes", "no"));
       case "failover-cooldown" -> s.withFailoverCooldownMillis(number(name, value, 0));
       case "write-safety" ->
           s.withWriteSafety(WriteSafety.of(value).orElseThrow(() -> invalid(name, value)));

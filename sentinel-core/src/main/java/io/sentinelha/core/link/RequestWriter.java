@@ -213,6 +213,7 @@ final class RequestWriter {
     tellEpoch(to, change);
     if (change.plain()) {
       unsure = Optional.empty();
+      abortFailover(to, change);
       to.text(
           answer -> {
             if (answer.error().isEmpty()) {
@@ -227,18 +228,25 @@ final class RequestWriter {
     }
     List<Answer<String>> queued = new ArrayList<>(1); // There when the end is answered.
     to.forget("MULTI");
+    abortFailover(to, change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
     settle(to);
     unsure = Optional.of(order);
     to.transaction(
         answer -> {
-          Optional<String> error = refusal(queued.get(0), answer);
+          Optional<String> error = refusal(queued.get(0), answer, change.abortsFailover() ? 1 : 0);
           if (!error.orElse("").startsWith("EXECABORT")) {
             unsure = Optional.empty();
           }
           done.accept(error);
         },
         "EXEC");
+  }
+
+  private static void abortFailover(Commands to, Request.ChangeRole change) {
+    if (change.abortsFailover()) {
+      to.forget("FAILOVER", "ABORT");
+    }
   }
 
   /** Outside of the transaction, which it would spoil on a server that knows no fences. */
@@ -256,8 +264,11 @@ final class RequestWriter {
   /**
    * Why a role was not changed. What the commands behind the order said is no reason: a server
    * without a configuration file cannot rewrite it.
+   *
+   * @param index of SLAVEOF in the transaction
    */
-  private static Optional<String> refusal(Answer<String> order, Answer<List<Object>> transaction) {
+  private static Optional<String> refusal(
+      Answer<String> order, Answer<List<Object>> transaction, int index) {
     if (order.error().isPresent()) {
       return order.error();
     }
@@ -267,6 +278,7 @@ final class RequestWriter {
     }
     return transaction.value().stream()
         .flatMap(List::stream)
+        .skip(index)
         .limit(1)
         .filter(Transaction.Refusal.class::isInstance)
         .map(first -> ((Transaction.Refusal) first).text())

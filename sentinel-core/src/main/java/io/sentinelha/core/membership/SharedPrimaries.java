@@ -61,6 +61,7 @@ final class SharedPrimaries {
         "write-safety",
         s.writeSafety() == none.writeSafety() ? "" : s.writeSafety().wireName());
     put(texts, name, "failover-pauses-writes", s.failsOverAtOnce() ? "no" : "");
+    put(texts, name, "postpone-failover-on-writes", s.postponesOnWrites() ? "" : "no");
     put(texts, name, "failover-cooldown", s.failoverCooldownMillis(), 0);
     Map<String, String> standard = none.zones().options();
     s.zones()

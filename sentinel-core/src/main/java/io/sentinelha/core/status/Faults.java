@@ -190,6 +190,14 @@ final class Faults {
           "give them its password: sentinel set --all " + primary.name() + " auth-pass PASSWORD");
     }
     long seconds = (restraint.until() - now) / 1_000;
+    if (restraint.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES)) {
+      return Finding.warning(
+          "paused",
+          "postponed for at most another " + seconds + " s (" + restraint.reason() + ")",
+          "repair the network between the supervisors and the master; to fail over now and lose"
+              + " those writes: sentinel failover "
+              + primary.name());
+    }
     return Finding.warning(
         "paused",
         "held back for another " + seconds + " s (" + restraint.reason() + ")",

@@ -162,7 +162,9 @@ final class NodeActor implements Actor {
         false,
         0,
         false,
-        NodeInfo.parse(node.infoText()).report());
+        NodeInfo.parse(node.infoText()).report(),
+        0,
+        false);
   }
 
   @Override
@@ -290,7 +292,9 @@ final class NodeActor implements Actor {
         false,
         fencedIn,
         info.isLongUp(),
-        info.report().map(last -> advance(last, info)));
+        info.report().map(last -> advance(last, info)),
+        0,
+        false);
   }
 
   private OptionalLong offset(NodeInfo info) {

@@ -150,7 +150,12 @@ final class Rehearsal {
         (address, peer) -> lost.contains(address) ? new PeerActor(false, false) : peer);
     perform(engine.step(START, new Event.Retune(0, periods(view))));
     view.electorate().ifPresent(voters -> perform(engine.step(START, new Event.Voters(voters))));
-    Optional<Restraint> restraint = primary.restraint().filter(r -> r.until() > liveNow);
+    Optional<Restraint> restraint =
+        primary
+            .restraint()
+            .filter(r -> r.until() > liveNow)
+            .filter(
+                r -> !r.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES)); // They end with it.
     this.isPaused = restraint.isPresent();
     restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));
   }

@@ -9,6 +9,16 @@ import org.junit.jupiter.api.Test;
 
 final class NodeInfoTest {
 
+  @Test
+  void theChangeCounterAndAPendingFailoverAreRead() {
+    NodeInfo info =
+        NodeInfo.parse("rdb_changes_since_last_save:7\r\nmaster_failover_state:waiting-for-sync");
+
+    assertThat(info.changes()).isEqualTo(7);
+    assertThat(info.isFailingOver()).isTrue();
+    assertThat(NodeInfo.parse("master_failover_state:no-failover").isFailingOver()).isFalse();
+  }
+
   private static NodeInfo parse(String... lines) {
     return NodeInfo.parse(String.join("\r\n", lines));
   }

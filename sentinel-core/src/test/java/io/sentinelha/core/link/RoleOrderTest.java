@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +101,23 @@ final class RoleOrderTest {
       links.next(Event.RoleChangeAnswered.class);
       links.next(Event.WritesPaused.class);
       assertThat(heard).endsWith("EXEC", "SLAVEOF 10.0.0.1 6379", "CLIENT UNPAUSE");
+    }
+  }
+
+  @Test
+  void aPendingFailoverIsAbortedInTheTransactionAndMayBeOverAlready() throws Exception {
+    String replies = "*5\r\n-ERR No failover in progress.\r\n+OK\r\n+OK\r\n:0\r\n:0";
+    try (LinksUnderTest links = new LinksUnderTest();
+        ScriptedServer server =
+            new ScriptedServer(
+                ScriptedServer.answering(
+                    heard, request -> request.equals("EXEC") ? replies : "+QUEUED"))) {
+      links.open(server.address(), ChannelKind.COMMAND);
+      links.next(Event.ChannelOpened.class);
+      Optional<Endpoint> master = Optional.of(new Endpoint("10.0.0.1", 6379));
+      links.send(new Request.ChangeRole(master, Guard.OFF, false, OptionalLong.empty(), true));
+      assertThat(links.next(Event.RoleChangeAnswered.class).error()).isEmpty();
+      assertThat(heard).containsSequence("MULTI", "FAILOVER ABORT", "SLAVEOF 10.0.0.1 6379");
     }
   }
 

@@ -54,6 +54,11 @@ public final class DataServer extends Host {
   /** Changes of role that it was ordered to make. */
   int orders;
 
+  /** A FAILOVER command waits for a replica: writes and PUBLISH block, and REPLICAOF is refused. */
+  private boolean isFailingOver;
+
+  private final Set<Connection> blocked = new HashSet<>();
+
   private int crons;
   private boolean wasSynchronous;
   public boolean refusesTransactions;
@@ -256,6 +261,7 @@ public final class DataServer extends Host {
   protected void died() {
     replication.forget();
     clients.clear();
+    isFailingOver = false;
   }
 
   Replication replication() {
@@ -288,7 +294,7 @@ public final class DataServer extends Host {
     if (!isPrimary()) {
       return Outcome.READONLY;
     }
-    if (world.scheduler.now() < pausedUntil) {
+    if (isFailingOver || world.scheduler.now() < pausedUntil) {
       return Outcome.WAITS;
     }
     if (guard.isOn() && goodReplicas() < guard.minReplicas()) {
@@ -341,6 +347,10 @@ public final class DataServer extends Host {
   @Override
   protected void handle(Connection from, Request request) {
     long attempt = from.attempt();
+    if (isFailingOver && (request instanceof Request.Hello || blocked.contains(from))) {
+      blocked.add(from);
+      return;
+    }
     if (request instanceof Request.Ping) {
       PingReply reply = replication.isLoading() ? PingReply.LOADING : PingReply.PONG;
       reply = cannotSave ? PingReply.OTHER : reply;
@@ -424,6 +434,14 @@ public final class DataServer extends Host {
       from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
       return;
     }
+    if (change.abortsFailover()) {
+      abortFailover();
+    }
+    if (isFailingOver) {
+      Optional<String> error = Optional.of("ERR REPLICAOF not allowed while failing over.");
+      from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
+      return;
+    }
     if (refusesTransactions && !change.plain()) {
       Optional<String> error = Optional.of("EXECABORT Transaction discarded");
       from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), error));
@@ -449,6 +467,17 @@ public final class DataServer extends Host {
       }
     }
     killClients();
+  }
+
+  /** FAILOVER TO a replica that never catches up. */
+  public void beginFailover() {
+    isFailingOver = true;
+  }
+
+  /** FAILOVER ABORT by an operator. The model drops the blocked connections. */
+  public void abortFailover() {
+    isFailingOver = false;
+    new ArrayList<>(callers).stream().filter(blocked::remove).forEach(Connection::reset);
   }
 
   /** Somebody makes it a primary, and no supervisor wanted that. */
@@ -552,6 +581,8 @@ public final class DataServer extends Host {
         false,
         fence.isUp() ? fence.epoch() : 0,
         world.scheduler.now() - startedAt >= NodeInfo.SETTLED_MILLIS,
-        isBundled() ? Optional.of(participant.report()) : Optional.empty());
+        isBundled() ? Optional.of(participant.report()) : Optional.empty(),
+        data.changes(),
+        isFailingOver);
   }
 }

@@ -52,6 +52,11 @@ public final class Dataset {
     return size;
   }
 
+  /** The writes of clients alone. */
+  long changes() {
+    return Arrays.stream(entries, 0, size).filter(entry -> entry != 0).count();
+  }
+
   boolean isEmpty() {
     return Arrays.stream(entries, 0, size).allMatch(entry -> entry == 0);
   }

@@ -156,6 +156,18 @@ public final class PrimaryDirectives {
                   draft.settings =
                       draft.settings.withFailsOverAtOnce(!isFirst(args.value(0), "yes", "no")),
               primary -> primary.settings().failsOverAtOnce() ? "no" : ""),
+          text(
+              Directive.primary(
+                      "postpone-failover-on-writes",
+                      "<yes|no>",
+                      "yes",
+                      "whether a failover waits, for at most failover-timeout, while the replicas of"
+                          + " an unreachable master still receive client writes")
+                  .own(),
+              (draft, args) ->
+                  draft.settings =
+                      draft.settings.withPostponesOnWrites(isFirst(args.value(0), "yes", "no")),
+              primary -> primary.settings().postponesOnWrites() ? "" : "no"),
           setting(
               Directive.primary(
                       "failover-cooldown",

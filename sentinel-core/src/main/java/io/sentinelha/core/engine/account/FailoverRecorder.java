@@ -97,7 +97,8 @@ public final class FailoverRecorder implements FailoverObserver {
     long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
     // One that was made a replica answers all the time, but serves no writer.
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
-    crisis.begin(why, isDemoted ? lastAsPrimary : lastHeard);
+    long lastServed = why == Cause.ISOLATED ? primary.writeRefusal.since() : lastHeard;
+    crisis.begin(why, isDemoted ? lastAsPrimary : lastServed);
     crisis(What.DOWN, ctx.myId, Findings.of(why, primary, ctx.now));
   }
 

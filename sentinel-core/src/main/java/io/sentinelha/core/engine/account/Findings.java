@@ -40,7 +40,7 @@ final class Findings {
               + " ms needed)";
       case ACTS_AS_REPLICA -> cause.text() + " for " + (now - node.role().since()) + " ms";
       case RESTART_TOO_LONG -> cause.text() + " (" + settings.rebootDownAfterMillis() + " ms)";
-      case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK -> cause.text();
+      case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK, ISOLATED -> cause.text();
     };
   }
 

@@ -57,7 +57,7 @@ public final class DownQueries {
           e.epoch().value(),
           Optional.of(ctx.myId),
           peerState.peer.isPlain ? 0 : Electorate.versionOf(ctx.electorate),
-          e.forced() && peerState.peer.isOurKind && mayBeRestrained(primary));
+          e.forced() && peerState.peer.isOurKind && mayBeRestrained(primary, peerState));
     }
     // What is not on disk is not spoken of.
     long epoch = ctx.durability.saved().currentEpoch().value();
@@ -65,8 +65,11 @@ public final class DownQueries {
   }
 
   /** Whether a voter may know of something that keeps failovers from beginning by themselves. */
-  private static boolean mayBeRestrained(WatchedPrimary primary) {
-    return primary.pause.stamp() > 0 || primary.settings.failoverCooldownMillis() > 0;
+  private static boolean mayBeRestrained(WatchedPrimary primary, PeerState voter) {
+    boolean mayPostpone = voter.saidDown() && !primary.settings.isLossless();
+    return mayPostpone
+        || primary.pause.stamp() > 0
+        || primary.settings.failoverCooldownMillis() > 0;
   }
 
   /**

@@ -32,7 +32,8 @@ public final class FailoverInhibitors {
         ? Optional.of(new Restraint(rested, "the last failover is younger than failover-cooldown"))
         : Pauses.afterResume(ctx, primary)
             .or(() -> LockedPrimary.kept(ctx, primary))
-            .or(() -> LastPrimary.awaited(ctx, primary));
+            .or(() -> LastPrimary.awaited(ctx, primary))
+            .or(() -> ReplicatedWrites.postponement(ctx, primary));
   }
 
   /** Whether a primary that is objectively down must wait; that is told once. */

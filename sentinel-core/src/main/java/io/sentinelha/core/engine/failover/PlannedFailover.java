@@ -182,11 +182,14 @@ public final class PlannedFailover {
 
   private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
     Optional<String> stream = primary.node().info().history().map(History::id);
+    // The last writes of an isolated master cannot arrive; its guard has bounded them.
+    boolean cannotArrive =
+        primary.failover().switchover().isPresent() && IsolatedMaster.isConfirmed(primary);
     return Switchover.target(ctx, primary)
         .filter(
             best ->
                 best.info().history().map(History::id).equals(stream)
-                    && best.info().offset() >= goal)
+                    && (cannotArrive || best.info().offset() >= goal))
         .isPresent();
   }
 

@@ -212,7 +212,12 @@ public final class Promotion {
       primary.observer.promotionSent(chosen);
       chosen.link.send(
           ctx,
-          new Request.ChangeRole(Optional.empty(), settings.enforcedGuard(), plain, epoch),
+          new Request.ChangeRole(
+              Optional.empty(),
+              settings.enforcedGuard(),
+              plain,
+              epoch,
+              Repointing.abortsFailover(ctx, chosen)),
           settings.renamedCommands());
     }
     lead.ifPresent(request -> chosen.link.send(ctx, request, settings.renamedCommands()));

@@ -218,7 +218,8 @@ public final class Repointing {
             : OptionalLong.of(epochOf(primary, at));
     node.link.send(
         ctx,
-        new Request.ChangeRole(Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch),
+        new Request.ChangeRole(
+            Optional.of(ctx.spoken(at)), Guard.OFF, plain, epoch, abortsFailover(ctx, node)),
         primary.settings.renamedCommands());
     if (epoch.isPresent()) {
       resume(ctx, node, at);
@@ -228,6 +229,14 @@ public final class Repointing {
     } else {
       node.wantInfo();
     }
+  }
+
+  /** Whether a role change must begin with FAILOVER ABORT, which is then announced. */
+  static boolean abortsFailover(Context ctx, DataNode node) {
+    if (node.info().isFailingOver()) {
+      ctx.announce(Notices.node(Level.WARNING, "+abort-pending-failover", node.primary, node));
+    }
+    return node.info().isFailingOver();
   }
 
   /** Has a replica that already names this master connect now; REPLICAOF would do nothing. */

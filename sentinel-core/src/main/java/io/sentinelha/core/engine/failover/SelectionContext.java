@@ -34,8 +34,9 @@ public record SelectionContext(
    *
    * @param isGone it refuses connections
    * @param lostData it restarted without data that a replica still has
+   * @param excusedMillis for how long its guard has bounded the writes that replicas can miss
    */
-  public record MasterState(boolean isGone, boolean lostData) {}
+  public record MasterState(boolean isGone, boolean lostData, long excusedMillis) {}
 
   private static final long RECENT_PINGS = 5;
   private static final long RECENT_INFOS = 3;
@@ -78,7 +79,7 @@ public record SelectionContext(
   }
 
   long longestWithoutLink() {
-    return masterDownMillis() + longOutageMillis();
+    return Math.max(masterDownMillis(), masterState.excusedMillis) + longOutageMillis();
   }
 
   private long longOutageMillis() {

@@ -49,7 +49,7 @@ public final class Situation {
     return new SelectionContext(
         ctx.now,
         master,
-        new MasterState(isGone, lost.isPresent()),
+        new MasterState(isGone, lost.isPresent(), IsolatedMaster.excusedMillis(ctx, primary)),
         replicas,
         primary.settings,
         ctx.tuning.of(Period.PING_PERIOD),

@@ -102,7 +102,8 @@ public final class Switchover {
   }
 
   private static boolean isOutOfReach(WatchedPrimary primary) {
-    return primary.isDown() || !primary.node().link.canSend(1);
+    return (primary.isDown() && !IsolatedMaster.isConfirmed(primary))
+        || !primary.node().link.canSend(1);
   }
 
   /** The replica that is to be promoted; the best one unless one was asked for. */

@@ -6,11 +6,13 @@ import io.sentinelha.core.engine.context.Timers.Schedulable;
 import io.sentinelha.core.engine.failover.DownQueries;
 import io.sentinelha.core.engine.failover.Election;
 import io.sentinelha.core.engine.failover.Failback;
+import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.failover.Pauses;
 import io.sentinelha.core.engine.failover.PlannedFailover;
 import io.sentinelha.core.engine.failover.Promotion;
 import io.sentinelha.core.engine.failover.RemovalOrders;
 import io.sentinelha.core.engine.failover.Removals;
+import io.sentinelha.core.engine.failover.ReplicatedWrites;
 import io.sentinelha.core.engine.failover.Standby;
 import io.sentinelha.core.engine.failover.Switchover;
 import io.sentinelha.core.engine.failover.ViewUpkeep;
@@ -57,7 +59,9 @@ final class Rounds {
     RemovalOrders.run(ctx, primary, deadline);
     Pauses.run(ctx, primary, deadline);
     if (!ctx.tilt.isActive()) {
+      IsolatedMaster.run(ctx, primary, deadline);
       DownDetection.run(ctx, primary, deadline);
+      ReplicatedWrites.run(ctx, primary, deadline);
       PlannedFailover.run(ctx, primary, deadline);
       ViewUpkeep.run(ctx, primary, deadline);
       Failback.run(ctx, primary, deadline);

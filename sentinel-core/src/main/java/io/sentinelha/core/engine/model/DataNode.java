@@ -54,6 +54,7 @@ public final class DataNode {
   private LastInfo info = LastInfo.NONE;
   private String infoText = "";
   private OffsetLog offsets = OffsetLog.EMPTY;
+  private WriteProgress writes = WriteProgress.NONE;
 
   /** Whether the node was not seen replicating from the master since the last failover. */
   private boolean awaitsRepointing;
@@ -90,6 +91,10 @@ public final class DataNode {
     if (infoAskedAt() != Times.NEVER) {
       info.history().ifPresent(own -> offsets = offsets.with(own, infoAskedAt(), keptMillis));
     }
+  }
+
+  public WriteProgress writes() {
+    return writes;
   }
 
   public NodeHealth health() {
@@ -234,6 +239,7 @@ public final class DataNode {
     LastInfo before = info;
     info = before.updatedBy(reply, primary, now);
     infoText = reply.text();
+    writes = writes.updatedBy(before, info, reply.changes(), infoAskedAt());
     if (!info.runId().equals(before.runId())) {
       task = task.withPromotion(task.beingPromoted(), false);
     }
@@ -270,6 +276,14 @@ public final class DataNode {
 
   void masterMoved() {
     awaitsRepointing = true;
+  }
+
+  /**
+   * Whether this is a former master whose pending FAILOVER blocks PUBLISH. The current master gets
+   * its hellos regardless: if it stays blocked, that is how it is marked as down.
+   */
+  public boolean blocksHellos() {
+    return info.isFailingOver() && this != primary.node();
   }
 
   public boolean followsPrimary() {
@@ -347,6 +361,7 @@ public final class DataNode {
   void pass(Archive archive) {
     info = archive.value(LastInfo.class, info);
     offsets = archive.value(OffsetLog.class, offsets);
+    writes = archive.value(WriteProgress.class, writes);
     health = archive.value(NodeHealth.class, health);
     role = archive.value(ObservedRole.class, role);
     task = archive.value(NodeTask.class, task);

@@ -24,6 +24,7 @@ import java.util.OptionalLong;
  * @param inFullSync the replica began a full sync, and still has the data from before it
  * @param isInCluster the node runs in cluster mode and rejects REPLICAOF
  * @param keys in all databases
+ * @param isFailingOver the node has a pending FAILOVER command and rejects REPLICAOF
  */
 public record LastInfo(
     long receivedAt,
@@ -48,7 +49,8 @@ public record LastInfo(
     boolean inFullSync,
     boolean isLongUp,
     boolean isInCluster,
-    OptionalLong keys) {
+    OptionalLong keys,
+    boolean isFailingOver) {
 
   private static final int DEFAULT_PRIORITY = 100;
 
@@ -76,7 +78,8 @@ public record LastInfo(
           false,
           false,
           false,
-          OptionalLong.empty());
+          OptionalLong.empty(),
+          false);
 
   LastInfo updatedBy(NodeInfo reply, WatchedPrimary group, long now) {
     Optional<Endpoint> master = reply.primary().map(group::known).or(() -> follows);
@@ -115,7 +118,8 @@ public record LastInfo(
         reply.isSyncing() || syncBrokeOff,
         reply.isLongUp(),
         reply.isInCluster(),
-        reply.keys().isPresent() ? reply.keys() : keys);
+        reply.keys().isPresent() ? reply.keys() : keys,
+        reply.isFailingOver());
   }
 
   /** Whether the replica has not been linked to a master since it started. */
@@ -148,6 +152,7 @@ public record LastInfo(
         inFullSync,
         isLongUp,
         isInCluster,
-        keys);
+        keys,
+        isFailingOver);
   }
 }

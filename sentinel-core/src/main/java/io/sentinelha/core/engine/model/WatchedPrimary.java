@@ -95,6 +95,7 @@ public final class WatchedPrimary extends Schedulable {
   private long lookedAt = Times.NEVER;
   public long objectivelyDownSince = Times.NEVER;
   public boolean guardUnsatisfied;
+  public WriteRefusal writeRefusal = WriteRefusal.NONE;
 
   // Made when asked for, and kept until something changes.
   private Optional<DurableState.Primary> durable = Optional.empty();
@@ -152,6 +153,7 @@ public final class WatchedPrimary extends Schedulable {
     failover = archive.value(Failover.class, failover);
     objectivelyDownSince = archive.number(objectivelyDownSince);
     guardUnsatisfied = archive.flag(guardUnsatisfied);
+    writeRefusal = archive.value(WriteRefusal.class, writeRefusal);
     durable = archive.optional(DurableState.Primary.class, durable);
     observer.pass(archive);
     WriteDrain planned = archive.value(WriteDrain.class, drain);
@@ -546,6 +548,7 @@ public final class WatchedPrimary extends Schedulable {
     failover = new Failover.Idle(failover.switchover());
     objectivelyDownSince = Times.NEVER;
     guardUnsatisfied = false;
+    writeRefusal = WriteRefusal.NONE;
     candidacy.crisisOver();
   }
 

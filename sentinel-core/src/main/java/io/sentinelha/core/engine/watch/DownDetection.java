@@ -9,6 +9,7 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.EventLoopLag;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
+import io.sentinelha.core.engine.failover.IsolatedMaster;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Failover;
 import io.sentinelha.core.engine.model.Link;
@@ -48,6 +49,9 @@ public final class DownDetection {
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
+      if (cause.get() == Cause.ISOLATED) { // It answers pings, so +sdown alone would puzzle.
+        ctx.announce(Notices.primary(Level.WARNING, "+master-isolated", primary));
+      }
       ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
       if (node == primary.node()) {
         cause.ifPresent(primary.observer::down);
@@ -95,6 +99,9 @@ public final class DownDetection {
     }
     if (cameBackEmpty(primary) || node.restartTracker.lost(primary).isPresent()) {
       return Optional.of(Cause.CAME_BACK_EMPTY);
+    }
+    if (IsolatedMaster.needsFailover(ctx, primary)) {
+      return Optional.of(Cause.ISOLATED);
     }
     return restartTakesTooLong(ctx, node, settings, deadline)
         ? Optional.of(Cause.RESTART_TOO_LONG)

@@ -81,6 +81,7 @@ public final class GuardKeeper {
   static void reported(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     Guard guard = primary.settings.enforcedGuard();
+    primary.writeRefusal = primary.writeRefusal.updatedBy(node.info());
     if (guard.isOn() && node.info().goodReplicas() < 0) {
       return;
     }

@@ -79,7 +79,8 @@ public final class Heartbeats {
           deadline);
       // The report goes first: a ping is answered at any time, a report may decide something.
       node.askInfo(ctx, infoPeriod(primary, node), settings, deadline);
-      boolean takesNone = WriteDrain.silences(primary, node) || node.pausedUntil() > ctx.now;
+      boolean takesNone =
+          WriteDrain.silences(primary, node) || node.pausedUntil() > ctx.now || node.blocksHellos();
       if (!isQuiet && !takesNone) {
         hello.ifPresent(h -> sayHello(node, h, pingPeriod, deadline));
       }

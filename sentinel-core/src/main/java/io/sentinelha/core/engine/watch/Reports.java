@@ -65,6 +65,9 @@ public final class Reports {
     if (!ctx.tilt.isActive()) {
       act(ctx, primary, node);
     }
+    if (node.blocksHellos() && !node.hello.isFree()) {
+      node.link.closeAll(ctx); // Every command behind that hello would wait, FAILOVER ABORT too.
+    }
     primary.forgetAliasOf(node);
   }
 

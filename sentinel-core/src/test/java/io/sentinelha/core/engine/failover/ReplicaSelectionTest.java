@@ -128,7 +128,9 @@ final class ReplicaSelectionTest {
           false,
           0,
           false,
-          Optional.empty());
+          Optional.empty(),
+          0,
+          false);
     }
   }
 
@@ -137,7 +139,7 @@ final class ReplicaSelectionTest {
         new SelectionContext(
             NOW,
             NodeReport.of(primary.node()),
-            new MasterState(primaryGone, false),
+            new MasterState(primaryGone, false, 0),
             replicas.stream().map(NodeReport::of).toList(),
             primary.settings,
             1_000,

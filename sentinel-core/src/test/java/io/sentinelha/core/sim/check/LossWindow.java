@@ -37,6 +37,7 @@ public final class LossWindow implements Observer {
 
   private final World world;
   private final Map<Integer, Long> acceptedAt = new HashMap<>();
+  private final Map<DataServer, Long> lastWriteAt = new HashMap<>();
 
   /** By selected replica and other node: the writes outside the window that only the other had. */
   private final Map<DataServer, Map<DataServer, BitSet>> protectedWrites = new HashMap<>();
@@ -48,6 +49,7 @@ public final class LossWindow implements Observer {
   @Override
   public void accepted(int write, DataServer by) {
     acceptedAt.put(write, world.scheduler.now());
+    lastWriteAt.put(by, world.scheduler.now());
   }
 
   @Override
@@ -143,7 +145,7 @@ public final class LossWindow implements Observer {
       // Otherwise the time since its link broke says nothing of the age of its data.
       if (!chosen.wasPaused() && !chosen.wasReconfigured()) {
         start =
-            lastContact
+            Math.min(lastContact, lastContactWithReplicas())
                 - DOWN_AFTER_PERIODS * settings.downAfterMillis()
                 - world.replicationTimeout();
       }
@@ -152,6 +154,16 @@ public final class LossWindow implements Observer {
         start = Math.max(start, lastContact - settings.priorityMaxLagMillis() - infoPeriod);
       }
       return start;
+    }
+
+    /**
+     * A master that refuses writes last heard from a replica one guard lag before its last write.
+     */
+    private long lastContactWithReplicas() {
+      long lag = 1_000L * settings.enforcedGuard().maxLagSeconds();
+      return group.guardUnsatisfied()
+          ? lastWriteAt.getOrDefault(master, 0L) - lag - SLACK_MILLIS
+          : Long.MAX_VALUE;
     }
 
     private boolean isWronglyEmpty() {

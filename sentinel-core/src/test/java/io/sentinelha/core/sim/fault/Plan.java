@@ -109,6 +109,9 @@ public record Plan(
    */
   private static final int SEEDS_PER_LOST_DISK = 3 * SEEDS_PER_PROMISE;
 
+  /** One of so many runs that are not lossless has a gray failure beside its other faults. */
+  private static final int SEEDS_PER_GRAY_FAILURE = 3;
+
   /** Whether the world of a seed makes that promise. */
   public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_PROMISE == 2;
@@ -242,6 +245,9 @@ public record Plan(
     }
     if (world.seed % SEEDS_PER_OTHER_GROUP == 0 && !settings.isLossless()) {
       ForeignHellos.come(world, CALM_BEFORE_MILLIS, STORM_MILLIS);
+    }
+    if (world.seed % SEEDS_PER_GRAY_FAILURE == 1 && !settings.isLossless()) {
+      GrayFailure.schedule(world, settings.enforcedGuard().isOn());
     }
     if (losesADisk(world.seed)) {
       Amnesia.comes(world, CALM_BEFORE_MILLIS, STORM_MILLIS);

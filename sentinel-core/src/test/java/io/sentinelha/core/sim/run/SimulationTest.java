@@ -2,6 +2,7 @@ package io.sentinelha.core.sim.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.core.engine.Restraint;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,17 @@ final class SimulationTest {
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {Restraint.REPLICAS_RECEIVE_WRITES, "+master-isolated", "+abort-pending-failover"})
+  void randomRunsReachGrayFailures(String logged) {
+    assertThat(
+            LongStream.iterate(1, seed -> seed <= SEEDS, seed -> seed + 3)
+                .mapToObj(SeedRun::withTranscript)
+                .anyMatch(run -> run.lines().stream().anyMatch(line -> line.contains(logged))))
+        .isTrue();
   }
 
   @Test

@@ -1,0 +1,36 @@
+package io.sentinelha.core.engine.model;
+
+import io.sentinelha.core.engine.context.Times;
+
+/**
+ * A guarded master's state without replicas. Each moment may be {@link Times#NEVER}.
+ *
+ * @param since since when the master has had no good replica, and so has refused all writes
+ * @param isolatedSince since when healthy replicas have been unable to replicate from it
+ * @param wasUnguarded the master ran without the guard and has had no good replica since, so
+ *     nothing bounds the writes that only it has
+ */
+public record WriteRefusal(long since, long isolatedSince, boolean wasUnguarded) {
+
+  public static final WriteRefusal NONE = new WriteRefusal(Times.NEVER, Times.NEVER, false);
+
+  private static final WriteRefusal UNGUARDED = new WriteRefusal(Times.NEVER, Times.NEVER, true);
+
+  /** Applies the master's INFO reply. */
+  public WriteRefusal updatedBy(LastInfo master) {
+    if (master.goodReplicas() != 0) {
+      return master.goodReplicas() < 0 ? UNGUARDED : NONE;
+    }
+    return wasUnguarded || isActive()
+        ? this
+        : new WriteRefusal(master.receivedAt(), Times.NEVER, false);
+  }
+
+  public boolean isActive() {
+    return since != Times.NEVER;
+  }
+
+  public WriteRefusal withIsolatedSince(long moment) {
+    return new WriteRefusal(since, moment, wasUnguarded);
+  }
+}
