@@ -60,7 +60,12 @@ public final class IsolatedMaster {
     // One is promoted, and the others must satisfy its guard.
     return healthy.size() > primary.settings.enforcedGuard().minReplicas()
         && Times.passed(ctx.now, primary.movedAt, primary.settings.failoverTimeoutMillis())
-        && FailoverInhibitors.of(ctx, primary).isEmpty()
+        && (primary.isDown() || canBegin(ctx, primary, healthy));
+  }
+
+  /** Not asked once the master is down: the answer depends on that, so the two could oscillate. */
+  private static boolean canBegin(Context ctx, WatchedPrimary primary, List<DataNode> healthy) {
+    return FailoverInhibitors.of(ctx, primary).isEmpty()
         && Situation.bestReplica(ctx, primary).filter(healthy::contains).isPresent();
   }
 

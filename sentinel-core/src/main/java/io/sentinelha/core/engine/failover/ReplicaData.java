@@ -44,6 +44,9 @@ final class ReplicaData {
     if (!is(Kinship.SAME, r, c) || hasFlushed(r)) {
       return true;
     }
+    if (c.masterState().isIsolated() && r.wasLinkedTo(c.master().address())) {
+      return false; // All of the master's keys were written within the loss window of its guard.
+    }
     // Unless it is still catching up, it has missed the very writes that filled an empty master.
     boolean catchesUp = !c.master().isDown() && r.info().replicationUp() && isCurrent(r, c);
     return r.offset() < c.masterOffset()

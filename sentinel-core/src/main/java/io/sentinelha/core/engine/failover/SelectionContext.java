@@ -34,9 +34,11 @@ public record SelectionContext(
    *
    * @param isGone it refuses connections
    * @param lostData it restarted without data that a replica still has
+   * @param isIsolated it refuses writes because its replicas cannot reach it
    * @param excusedMillis for how long its guard has bounded the writes that replicas can miss
    */
-  public record MasterState(boolean isGone, boolean lostData, long excusedMillis) {}
+  public record MasterState(
+      boolean isGone, boolean lostData, boolean isIsolated, long excusedMillis) {}
 
   private static final long RECENT_PINGS = 5;
   private static final long RECENT_INFOS = 3;

@@ -49,7 +49,11 @@ public final class Situation {
     return new SelectionContext(
         ctx.now,
         master,
-        new MasterState(isGone, lost.isPresent(), IsolatedMaster.excusedMillis(ctx, primary)),
+        new MasterState(
+            isGone,
+            lost.isPresent(),
+            IsolatedMaster.isConfirmed(primary),
+            IsolatedMaster.excusedMillis(ctx, primary)),
         replicas,
         primary.settings,
         ctx.tuning.of(Period.PING_PERIOD),

@@ -41,6 +41,7 @@ final class ReplicaSelectionTest {
   private final List<DataNode> replicas = new ArrayList<>();
   private OffsetLog masterOffsets = sampled(NOW - 3_000, 700);
   private boolean primaryGone;
+  private boolean isIsolated;
   private boolean offsetFirst;
   private Set<String> members = Set.of();
 
@@ -139,7 +140,7 @@ final class ReplicaSelectionTest {
         new SelectionContext(
             NOW,
             NodeReport.of(primary.node()),
-            new MasterState(primaryGone, false, 0),
+            new MasterState(primaryGone, false, isIsolated, 0),
             replicas.stream().map(NodeReport::of).toList(),
             primary.settings,
             1_000,
@@ -366,6 +367,16 @@ final class ReplicaSelectionTest {
     assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");
     DataNode drained = replica(empty.andThen(r -> r.offset = 900));
     assertThat(verdicts().get(0).replica()).isEqualTo(drained.address);
+    assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
+  }
+
+  @Test
+  void aReplicaThatMissedOnlyTheFirstWritesOfAnIsolatedMasterIsEligible() {
+    isIsolated = true;
+    Consumer<Replica> empty = r -> r.keys = OptionalLong.of(0);
+    assertThat(reason(empty.andThen(r -> r.offset = 1))).as("flushed").startsWith("empty");
+    DataNode behind = replica(empty);
+    assertThat(verdicts().get(0).replica()).isEqualTo(behind.address);
     assertThat(verdicts().get(0).judgement()).isEqualTo(Judgement.CHOSEN);
   }
 
