@@ -182,9 +182,10 @@ public final class PlannedFailover {
 
   private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
     Optional<String> stream = primary.node().info().history().map(History::id);
-    // The last writes of an isolated master cannot arrive; its guard has bounded them.
+    // The last writes of an isolated master cannot arrive. Only an operator gives them up.
     boolean cannotArrive =
-        primary.failover().switchover().isPresent() && IsolatedMaster.isConfirmed(primary);
+        primary.failover().switchover().filter(s -> s.requestId() != 0).isPresent()
+            && IsolatedMaster.isConfirmed(primary);
     return Switchover.target(ctx, primary)
         .filter(
             best ->

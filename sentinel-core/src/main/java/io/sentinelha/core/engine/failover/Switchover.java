@@ -38,7 +38,11 @@ public final class Switchover {
       return;
     }
     String wanted = to.map(t -> " to " + Notices.words(ctx.spoken(t))).orElse("");
-    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted);
+    String loss =
+        IsolatedMaster.isConfirmed(primary)
+            ? " reason=\"the master is isolated: writes that its replicas lack will be lost\""
+            : "";
+    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted + loss);
   }
 
   /** The primary itself wants one, because it is about to stop; nothing else is going on. */
