@@ -138,6 +138,14 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     supervisors.set(index, launch(command, files.supervisor(index)));
   }
 
+  /** Restarts every supervisor on its configuration file, and waits until the group is healthy. */
+  public void restartSupervisors() throws IOException, InterruptedException {
+    for (int i = 0; i < supervisors.size(); i++) {
+      replaceSupervisor(i, setup.supervisors.get(i));
+    }
+    awaitHealthy(PATIENCE_MILLIS);
+  }
+
   /**
    * Waits until everybody agrees and all replicas follow the present primary.
    *

@@ -52,12 +52,25 @@ public final class FailoverBench implements Callable<Integer> {
       description = "connection-refused-down-after-milliseconds of our supervisors; 0 for off.")
   private int refusedDownAfter;
 
+  @Option(
+      names = "--cold",
+      description =
+          "Restart the supervisors before each round, so that it is their first failover.")
+  private boolean cold;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
     Map<Contender, List<Round>> all =
         groups.byTurns(
-            out, linesOfOurs(), (contender, group, number) -> new RoundRunner(group).run(number));
+            out,
+            linesOfOurs(),
+            (contender, group, number) -> {
+              if (cold) {
+                group.restartSupervisors();
+              }
+              return new RoundRunner(group).run(number);
+            });
     all.forEach((contender, rounds) -> summarize(out, contender, rounds));
     return all.values().stream().flatMap(List::stream).allMatch(Round::isComplete) ? 0 : 1;
   }
@@ -80,9 +93,10 @@ public final class FailoverBench implements Callable<Integer> {
    * @param firstWrite the first write was acknowledged by the new primary
    * @param rejoined from its return on: the former primary follows the new one
    * @param lost acknowledged writes that the new primary does not have
+   * @param epochs by how many the configuration epoch rose: 1 if the first election succeeded
    */
   private record Round(
-      double firstTold, double allTold, double firstWrite, double rejoined, long lost)
+      double firstTold, double allTold, double firstWrite, double rejoined, long lost, long epochs)
       implements Measured {
 
     boolean isComplete() {
@@ -97,6 +111,7 @@ public final class FailoverBench implements Callable<Integer> {
       line.put("first_write_ms", firstWrite);
       line.put("rejoined_ms", rejoined);
       line.put("lost", lost);
+      line.put("epochs", epochs);
       return line;
     }
   }
@@ -120,6 +135,7 @@ public final class FailoverBench implements Callable<Integer> {
 
     private Round measure(SentinelWriter writer) throws IOException, InterruptedException {
       ServerProcess failing = group.primary();
+      long epoch = configEpoch();
       long start = System.nanoTime();
       if (fault == Fault.KILL9) {
         failing.killNow();
@@ -128,8 +144,19 @@ public final class FailoverBench implements Callable<Integer> {
       }
       Observation seen = observe(failing.port, start, writer);
       long lost = seen.newPrimary > 0 ? writer.missingOn(seen.newPrimary).size() : -1;
+      long epochs = configEpoch() - epoch;
       double rejoined = seen.newPrimary > 0 ? rejoin(failing, seen.newPrimary) : -1;
-      return new Round(seen.first, seen.all, seen.write, rejoined, lost);
+      return new Round(seen.first, seen.all, seen.write, rejoined, lost, epochs);
+    }
+
+    private long configEpoch() throws IOException {
+      try (RespClient client = group.supervisorAt(group.supervisors().get(0).port)) {
+        List<String> fields =
+            RespClient.elements(client.call("SENTINEL", "master", ProcessGroup.NAME)).stream()
+                .map(RespClient::text)
+                .toList();
+        return Long.parseLong(fields.get(fields.indexOf("config-epoch") + 1));
+      }
     }
 
     private double rejoin(ServerProcess failing, int primary)
@@ -215,6 +242,8 @@ public final class FailoverBench implements Callable<Integer> {
     out.println("  never taken back             " + (all.size() - back.size()));
     out.println(
         "  acknowledged writes lost     " + all.stream().mapToLong(r -> Math.max(0, r.lost)).sum());
+    out.println(
+        "  decided in the first epoch   " + all.stream().filter(r -> r.epochs == 1).count());
     out.println("  rounds without an end        " + (all.size() - done.size()));
     out.flush();
   }
