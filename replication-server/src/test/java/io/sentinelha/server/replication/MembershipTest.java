@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
+import io.sentinelha.quorum.view.View;
 import io.sentinelha.server.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -101,6 +102,19 @@ final class MembershipTest extends ManagedGroupFixture {
 
     awaitCommitted(1, member(a), member(d));
     assertConfirms(a);
+  }
+
+  @Test
+  void forceNeverEmptiesAReplicaSet() throws Exception {
+    View next = group.promise(a, b).nextView();
+    Member alone = member(b);
+    group.stop(b);
+    List<ReplicaSet> sets = List.of(new ReplicaSet(1, List.of(alone)), next.newestSet());
+    View joint = new View(next.era(), next.term(), 0, sets);
+    assertThat(a.line("REPLICATION LEAD " + joint + " " + a.info("run_id"))).isEqualTo(OK);
+
+    assertThat(a.line("REPLICATION REMOVE " + alone.id() + " FORCE")).contains("too few members");
+    assertThat(view(a).sets()).isEqualTo(sets);
   }
 
   @Test
