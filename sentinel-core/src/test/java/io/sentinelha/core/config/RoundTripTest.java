@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,30 @@ class RoundTripTest {
       file = i % 2 == 0 ? open(arguments) : file;
       state = drawn.next(state);
     }
+  }
+
+  @Test
+  void aFailoverToAReplicaThatAnIncludedFileNamesIsSaved() throws ConfigException {
+    home.with(Home.MAIN, "include more.conf\n")
+        .with(
+            "more.conf",
+            "sentinel monitor m 192.0.2.1 6379 2\nsentinel known-replica m 192.0.2.2 6379\n");
+    DurableState before = home.read().state();
+    Primary old = before.primaries().get(0);
+    Primary moved =
+        new Primary(
+            "m",
+            old.replicas().get(0),
+            old.configEpoch(),
+            old.leaderEpoch(),
+            old.settings(),
+            List.of(old.address()),
+            List.of());
+
+    assertThat(open().save(States.withPrimaries(before, List.of(moved))))
+        .isEqualTo(new SaveResult.Saved());
+
+    assertThat(home.read().state().primaries()).containsExactly(moved);
   }
 
   private ConfigFile open(String... arguments) throws ConfigException {

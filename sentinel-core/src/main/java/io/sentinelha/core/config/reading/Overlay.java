@@ -97,10 +97,12 @@ public final class Overlay {
     values.keySet().stream()
         .filter(word -> Directives.primary(word).isEmpty())
         .forEach(this::unknown);
+    // Before any replacement: a new master address would hide the known-replica line that names it.
+    Primary written = draft.freeze(Interpretation.NO_ID);
     for (StateDirective<PrimaryDraft, Primary> directive : PrimaryDirectives.ALL) {
       Replacement replacement = values.get(directive.name());
       if (replacement != null && !replacement.equals(defining.orElse(null))) {
-        List<List<String>> said = directive.show().apply(draft.freeze(Interpretation.NO_ID));
+        List<List<String>> said = directive.show().apply(written);
         put(directive, draft, Optional.of(name), said, replacement);
       }
     }
