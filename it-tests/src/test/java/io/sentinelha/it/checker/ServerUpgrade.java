@@ -138,6 +138,15 @@ final class ServerUpgrade implements AutoCloseable {
   }
 
   private void upgrade(ServerProcess node) throws IOException, InterruptedException {
+    // Redis refuses to shut down while it writes the append-only file that follows a full sync.
+    Await.until(
+        node.name() + " has written its append-only file",
+        PATIENCE_MILLIS,
+        () -> {
+          Map<String, String> info = info(node);
+          return "0".equals(info.get("aof_rewrite_in_progress"))
+              && "0".equals(info.get("aof_rewrite_scheduled"));
+        });
     node.terminate(PATIENCE_MILLIS / 1_000);
     Path link = program(folder, group.servers().indexOf(node));
     Files.delete(link);
@@ -245,7 +254,7 @@ final class ServerUpgrade implements AutoCloseable {
 
   private Map<String, String> info(ServerProcess node) throws IOException {
     try (RespClient client = group.connect(node)) {
-      return RespClient.info(client.call("INFO", "replication"));
+      return RespClient.info(client.call("INFO", "replication", "persistence"));
     }
   }
 
