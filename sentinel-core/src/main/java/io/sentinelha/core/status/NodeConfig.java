@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public final class NodeConfig {
 
-  /** What to ask a node; {@link #NodeConfig} takes the replies in this order. */
+  /** What to ask a node; the constructor takes the replies in this order. */
   public static final List<List<String>> QUERIES =
       List.of(
           List.of("CONFIG", "GET", "masterauth"),
