@@ -36,7 +36,7 @@ final class NightShiftTest {
       group.supervisors().get(2).kill();
       expect("status", 5, "no failover would happen", "sentinel set --all mymaster quorum 2");
       ServerProcess former = group.killMaster();
-      expect("status --json", 5, "\"outage\"");
+      expect("status --json", 5, "\"code\" : \"outage\"");
       for (String command : List.of("status", "what-if", "explain", "history")) {
         assertThat(run(command).out().get(0))
             .contains(former.port + " is DOWN and cannot be failed over");

@@ -1,5 +1,7 @@
 package io.sentinelha.core.sim.check;
 
+import static java.util.Objects.requireNonNull;
+
 import io.sentinelha.core.engine.History;
 import io.sentinelha.core.engine.NodeInfo;
 import io.sentinelha.core.engine.Notice;
@@ -68,7 +70,7 @@ public final class LossWindow implements Observer {
       BitSet writes = onlyOn(other, chosen);
       long windowStart = selection.windowStart(other);
       writes.stream()
-          .filter(w -> acceptedAt.get(w) >= windowStart)
+          .filter(w -> requireNonNull(acceptedAt.get(w)) >= windowStart)
           .boxed()
           .toList()
           .forEach(writes::clear);
@@ -150,7 +152,8 @@ public final class LossWindow implements Observer {
                 - world.replicationTimeout();
       }
       if (other != master && wasBetterCandidate(other)) {
-        long infoPeriod = leader.view().periods().get(Period.INFO_PERIOD.wireName());
+        long infoPeriod =
+            requireNonNull(leader.view().periods().get(Period.INFO_PERIOD.wireName()));
         start = Math.max(start, lastContact - settings.priorityMaxLagMillis() - infoPeriod);
       }
       return start;

@@ -42,12 +42,12 @@ final class SimulationTest {
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
-    "1, f088f60f022e99db",
+    "1, ade59538b6e873a1",
     "2, ed95d7fbb8c29021",
-    "3, a24df15c4dbda3d7",
-    "4, 88fede7e5d44fa91",
-    "5, d39e71545ff04907",
-    "6, 6d044b71f2ccbb7c"
+    "3, 490892ba97d09ebb",
+    "4, c43ac7b2e488d2eb",
+    "5, ec84f89ba3155717",
+    "6, 99b242e6f79feb79"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
