@@ -46,6 +46,9 @@ public final class Situation {
     boolean byRank = ServerViews.mode(primary) != ServerViews.Mode.NONE;
     // A replica that copied what the master came back with has lost the rest, too.
     Optional<History> lost = primary.node().restartTracker.lost(primary);
+    // While a master loads, its INFO has a new replication ID that says nothing about its data.
+    Optional<History> beforeLoading =
+        primary.node().restartTracker.before().filter(any -> master.info().isLoading());
     return new SelectionContext(
         ctx.now,
         master,
@@ -58,7 +61,9 @@ public final class Situation {
         primary.settings,
         ctx.tuning.of(Period.PING_PERIOD),
         ctx.tuning.of(Period.INFO_PERIOD),
-        lost.or(() -> master.info().history().map(own -> latest(own, master, replicas))),
+        lost.or(
+            () ->
+                beforeLoading.or(master.info()::history).map(own -> latest(own, master, replicas))),
         primary.node().offsets(),
         offsetFirst,
         byRank,
