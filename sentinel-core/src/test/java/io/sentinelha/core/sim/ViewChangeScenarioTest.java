@@ -74,6 +74,22 @@ final class ViewChangeScenarioTest {
     assertThat(group.events()).contains("+master-affirmed").doesNotContain("+selected-slave");
   }
 
+  @Test
+  void aMasterThatOnlyItsReplicasCannotReachIsReplacedWithoutLoss() {
+    second.setPriority(1);
+    group.start();
+    for (DataServer replica : List.of(second, third)) {
+      world.network.cut(first, replica);
+      world.network.cut(replica, first);
+    }
+    writes.write(first);
+
+    group.awaitMaster(second, 20_000);
+
+    writes.writeUntilAcknowledged(second);
+    group.assertRecovers();
+  }
+
   private void pauseFailovers() {
     world
         .supervisor(1)

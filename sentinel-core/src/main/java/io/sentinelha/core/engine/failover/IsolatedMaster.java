@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.core.engine.model.WriteRefusal;
+import io.sentinelha.quorum.view.Report;
 import java.util.List;
 
 /**
@@ -87,12 +88,15 @@ public final class IsolatedMaster {
         : 0;
   }
 
-  /** In a view change the successor must copy from the master, which it cannot reach. */
+  /**
+   * A lossless master that leads no term refuses writes for that reason; see {@link ViewUpkeep}.
+   */
   private static boolean refusesWrites(WatchedPrimary primary) {
     return primary.writeRefusal.isActive()
         && primary.settings.enforcedGuard().isOn()
         && primary.node().role().reported() == Role.PRIMARY
-        && ServerViews.mode(primary) == ServerViews.Mode.NONE;
+        && (ServerViews.mode(primary) == ServerViews.Mode.NONE
+            || primary.node().info().report().filter(Report::leading).isPresent());
   }
 
   private static boolean isResponsive(Context ctx, DataNode node) {

@@ -64,7 +64,13 @@ public final class PromiseRound {
     this.stage = stage;
     this.deadline = deadline;
     this.mode = ServerViews.mode(primary);
-    this.servers = ServerViews.servers(primary);
+    // An isolated master's promise would oblige its successor to copy from it, which cannot
+    // succeed.
+    boolean withoutMaster = stage.switchover().isEmpty() && IsolatedMaster.isConfirmed(primary);
+    this.servers =
+        ServerViews.servers(primary).stream()
+            .filter(node -> !withoutMaster || node != primary.node())
+            .toList();
     this.change = ServerViews.viewChange(primary, stage.term(), stage.known(), this::hasPromised);
   }
 
