@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
           + " tls-replication, RDB version), or if ACL users differ so that clients could be locked out.",
       "",
       "Unless it is a bundled server with write-safety lossless, a master that hangs for longer than the"
-          + " pause acknowledges the waiting writes when it wakes, and those are lost. So are the last writes of a guarded master that is cut off from all its replicas."
+          + " pause acknowledges the waiting writes when it wakes, and those are lost."
     },
     exitCodeList = {
       "0:done: the new master takes writes, and the old one and the other replicas replicate from it",

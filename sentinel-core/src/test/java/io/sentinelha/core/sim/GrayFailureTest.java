@@ -260,9 +260,8 @@ final class GrayFailureTest {
     assertThat(events(world)).contains("+guard-unsatisfied").doesNotContain("+sdown");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void duringAPauseAnOperatorCanReplaceAnIsolatedMasterMuchLater(boolean bySwitchover) {
+  @Test
+  void duringAPauseAnIsolatedMasterIsReplacedByAFailoverButNeverByASwitchover() {
     World world = group(2, GUARDED);
     world
         .supervisor(1)
@@ -271,7 +270,13 @@ final class GrayFailureTest {
     world.run(60_000);
     assertThat(events(world)).contains("+guard-unsatisfied").doesNotContain("+sdown");
 
-    command(world, id -> bySwitchover ? switchover(id) : new Event.ForceFailover(id, PRIMARY));
+    List<Reply> replies = new ArrayList<>();
+    world.supervisor(1).ask(GrayFailureTest::switchover, replies::add);
+    world.run(3_000);
+    assertThat(replies).singleElement().asString().contains("'sentinel failover' replaces it");
+    assertThat(promotions(world)).isZero();
+
+    command(world, id -> new Event.ForceFailover(id, PRIMARY));
     awaitWrite(world, 3_000);
   }
 

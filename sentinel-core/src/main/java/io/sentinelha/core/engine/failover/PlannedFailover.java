@@ -182,15 +182,11 @@ public final class PlannedFailover {
 
   private static boolean hasEverything(Context ctx, WatchedPrimary primary, long goal) {
     Optional<String> stream = primary.node().info().history().map(History::id);
-    // The last writes of an isolated master cannot arrive. Only an operator gives them up.
-    boolean cannotArrive =
-        primary.failover().switchover().filter(s -> s.requestId() != 0).isPresent()
-            && IsolatedMaster.isConfirmed(primary);
     return Switchover.target(ctx, primary)
         .filter(
             best ->
                 best.info().history().map(History::id).equals(stream)
-                    && (cannotArrive || best.info().offset() >= goal))
+                    && best.info().offset() >= goal)
         .isPresent();
   }
 

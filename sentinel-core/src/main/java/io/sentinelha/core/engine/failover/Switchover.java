@@ -38,11 +38,7 @@ public final class Switchover {
       return;
     }
     String wanted = to.map(t -> " to " + Notices.words(ctx.spoken(t))).orElse("");
-    String loss =
-        IsolatedMaster.isConfirmed(primary)
-            ? " reason=\"the master is isolated: writes that its replicas lack will be lost\""
-            : "";
-    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted + loss);
+    begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted);
   }
 
   /** The primary itself wants one, because it is about to stop; nothing else is going on. */
@@ -88,6 +84,10 @@ public final class Switchover {
         && !ServerViews.hasQuorum(primary)) {
       return Optional.of("NOGOODSLAVE Too few servers answer to prove that no write would be lost");
     }
+    if (IsolatedMaster.isConfirmed(primary)) {
+      return Optional.of(
+          "NOGOODPRIMARY No replica can reach the master to get its last writes: 'sentinel failover' replaces it without them");
+    }
     if (isOutOfReach(primary)) {
       return Optional.of("NOGOODPRIMARY The master cannot be reached, so writes cannot pause");
     }
@@ -106,8 +106,7 @@ public final class Switchover {
   }
 
   private static boolean isOutOfReach(WatchedPrimary primary) {
-    return (primary.isDown() && !IsolatedMaster.isConfirmed(primary))
-        || !primary.node().link.canSend(1);
+    return primary.isDown() || !primary.node().link.canSend(1);
   }
 
   /** The replica that is to be promoted; the best one unless one was asked for. */

@@ -43,7 +43,7 @@ final class SimulationTest {
   @ParameterizedTest
   @CsvSource({
     "1, ade59538b6e873a1",
-    "2, ed95d7fbb8c29021",
+    "2, 8fb85a203c5d7706",
     "3, 490892ba97d09ebb",
     "4, c43ac7b2e488d2eb",
     "5, ec84f89ba3155717",
