@@ -166,7 +166,7 @@ final class Faults {
               : Finding.critical(
                   "no-replica",
                   "no replica is fit" + exclusions(),
-                  "repair a replica; 'sentinel what-if "
+                  "make one eligible; 'sentinel what-if --master "
                       + primary.name()
                       + "' lists each with its reason"));
     }

@@ -71,6 +71,25 @@ final class ChangesDuringPauseTest {
   }
 
   @Test
+  void aDetachedReplicaReplacesAMasterThatTheRestoreLeftEmpty() {
+    pauseFor(600_000);
+    world.run(500);
+    DataServer detached = world.data(2);
+    detached.follow(Optional.empty());
+    long writes = detached.data().writes();
+    master.kill();
+    master.restart(Start.EMPTY);
+    world.run(3_000);
+    assertThat(world.data(3).data().writes()).as("it has copied the master").isLessThan(writes / 2);
+
+    pauseFor(0);
+    world.run(30_000);
+
+    assertThat(world.allName(detached)).isTrue();
+    assertThat(world.servers()).allMatch(server -> server.data().writes() >= writes);
+  }
+
+  @Test
   void aRestartAfterThePauseIsAnAccidentAgain() {
     pauseFor(600_000);
     world.run(500);

@@ -103,15 +103,20 @@ public final class RestartTracker {
     boolean keepsIt =
         !replica.isDown()
             && replica.link.isOpen()
-            && replica.role().reported() == Role.REPLICA
             && replica.info().receivedAt()
                 >= (node.isDown()
                     ? Math.min(node.info().receivedAt(), node.health().downSince())
                     : node.info().receivedAt())
             && replica.role().hasFollowed()
             && replica.info().priority() > 0
-            && replica.info().keys().orElse(0) > 0
-            && replica.info().history().filter(h -> h.id().equals(stream)).isPresent();
+            && replica.info().keys().orElse(0) > 0;
+    boolean isReplica = replica.role().reported() == Role.REPLICA;
+    boolean hasStream =
+        replica
+            .info()
+            .history()
+            .filter(h -> (isReplica ? h.id() : h.previousId()).equals(stream))
+            .isPresent();
     // The primary's last report may be seconds old; a replica that is further knows better.
     boolean isFurther = replica.info().offset() >= history.map(History::offset).orElse(0L);
     long had = isFurther ? Math.max(keys, replica.info().keys().orElse(0)) : keys;
@@ -121,7 +126,8 @@ public final class RestartTracker {
         !now.id().equals(stream)
             && !now.previousId().equals(stream)
             && node.info().keys().orElse(had) < had / LEAST_SHARE;
-    return keepsIt && had > 0 && (isShorter || isEmpty);
+    // A detached replica's offset is of another history, so it only counts against an empty master.
+    return keepsIt && hasStream && had > 0 && ((isReplica && isShorter) || isEmpty);
   }
 
   void pass(Archive archive) {
