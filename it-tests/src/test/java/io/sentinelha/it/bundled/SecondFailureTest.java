@@ -101,7 +101,8 @@ final class SecondFailureTest {
   private static void makeLossless(ProcessGroup group) throws IOException {
     for (ServerProcess supervisor : group.supervisors()) {
       try (RespClient client = group.connect(supervisor)) {
-        client.call("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
+        client.send("SENTINEL", "SET", ProcessGroup.NAME, "write-safety", "lossless");
+        client.receive(Bundled.PATIENCE_MILLIS); // The reply waits for a save.
       }
     }
     Await.until(

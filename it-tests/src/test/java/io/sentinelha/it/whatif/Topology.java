@@ -1,5 +1,6 @@
 package io.sentinelha.it.whatif;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
@@ -53,6 +54,9 @@ enum Topology {
   ONE_REPLICA_BEHIND("failover") {
     @Override
     void make(ProcessGroup group) throws IOException {
+      // An empty replica would be excluded, whatever its offset.
+      tell(group.primary(), "SET", "first", "value");
+      Await.until("the replica has a key", CONNECT_MILLIS, () -> hasKey(first(group), "first"));
       tell(first(group), "REPLICAOF", "127.0.0.1", "1");
       for (int i = 0; i < 100; i++) {
         tell(group.primary(), "SET", "key" + i, "value");
@@ -95,6 +99,12 @@ enum Topology {
 
   static ServerProcess second(ProcessGroup group) {
     return replica(group, 1);
+  }
+
+  private static boolean hasKey(ServerProcess server, String key) throws IOException {
+    try (RespClient client = new RespClient(server.port, CONNECT_MILLIS)) {
+      return !RespClient.elements(client.call("KEYS", key)).isEmpty();
+    }
   }
 
   private static void tell(ServerProcess server, String... words) throws IOException {

@@ -97,7 +97,7 @@ final class WhatIfTest {
       case NONE_TO_BE_PROMOTED -> reasons.stream().allMatch(r -> r.startsWith("priority 0"));
       case ONE_REPLICA_DEAD, ONE_REPLICA_HANGS -> anyStarts(reasons, "subjectively down");
       case NO_REPLICA_ALIVE -> reasons.stream().allMatch(r -> r.startsWith("subjectively down"));
-      case ONE_REPLICA_BEHIND -> anyStarts(reasons, "offset ");
+      case ONE_REPLICA_BEHIND -> reasons.stream().anyMatch(r -> r.endsWith(" bytes more"));
       case ONE_SUPERVISOR_DEAD -> agreeing == 1;
       case TWO_SUPERVISORS_DEAD -> agreeing == 0;
     };
