@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.PrimarySettings;
+import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.sim.DataServer.Start;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +90,20 @@ final class ChangesDuringPauseTest {
 
     assertThat(world.allName(detached)).isTrue();
     assertThat(world.servers()).allMatch(server -> server.data().writes() >= writes);
+  }
+
+  @Test
+  void aPauseThatIsSavedSlowlyIsNotReportedAsFailed() {
+    List<Reply> replies = new ArrayList<>();
+    world.supervisor(1).delayDisk(60_000);
+    world
+        .supervisor(1)
+        .ask(id -> new Event.PauseFailovers(id, PRIMARY, 600_000, 0, 0, ""), replies::add);
+    world.run(2_500);
+    assertThat(replies).as("the save is still under way").isEmpty();
+
+    world.run(120_000);
+    assertThat(replies).singleElement().isNotInstanceOf(Reply.Refused.class);
   }
 
   @Test

@@ -120,7 +120,9 @@ public final class Pauses {
       PauseRequest order = primary.pauseRequest.get();
       boolean isKnown = primary.peerStates().stream().noneMatch(o -> isAwaited(primary, o));
       boolean isSafe = ctx.durability.isSafe(order.version());
-      if ((isSafe && isKnown) || deadline.due(ctx.now, order.answerBy())) {
+      // The deadline is for the peers. A slow save is not a failed one.
+      boolean isSettled = isSafe || ctx.durability.isFailing();
+      if ((isSafe && isKnown) || (deadline.due(ctx.now, order.answerBy()) && isSettled)) {
         answer(ctx, primary);
       }
     }

@@ -178,7 +178,8 @@ public final class RemovalOrders {
       boolean isKnown =
           ownKind(primary).stream()
               .allMatch(p -> hasTaken(p) || p.isDown() || !p.peer.link.isOpen());
-      if ((isSafe && isKnown) || deadline.due(ctx.now, request.until())) {
+      boolean isSettled = isSafe || ctx.durability.isFailing();
+      if ((isSafe && isKnown) || (deadline.due(ctx.now, request.until()) && isSettled)) {
         answer(
             ctx,
             primary,
