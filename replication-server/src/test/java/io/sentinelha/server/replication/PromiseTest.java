@@ -4,6 +4,7 @@ import static io.sentinelha.server.replication.ManagedGroup.DURABLE;
 import static io.sentinelha.server.replication.ManagedGroup.OK;
 import static io.sentinelha.server.replication.ManagedGroup.assertConfirms;
 import static io.sentinelha.server.replication.ManagedGroup.assertUnconfirmed;
+import static io.sentinelha.server.replication.ManagedGroup.isCaughtUp;
 import static io.sentinelha.server.replication.ManagedGroup.replicaOf;
 import static io.sentinelha.server.replication.ManagedGroup.report;
 import static io.sentinelha.server.replication.ManagedGroup.until;
@@ -140,6 +141,8 @@ final class PromiseTest extends ManagedGroupFixture {
     a.line("CONFIG SET sync-reads yes");
     b.line("CONFIG SET sync-reads yes");
     assertThat(a.line("GET k")).isEqualTo("$1\r\nv\r\n");
+    // The read advanced the stream, and either replica may have confirmed it.
+    until(() -> isCaughtUp(b, a) && isCaughtUp(c, a));
 
     group.elect(b, c);
     assertThat(b.line("SET k w")).isEqualTo(OK);
