@@ -4,14 +4,20 @@ import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Effect;
 import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkId;
+import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Reply;
 import io.sentinelha.core.engine.Request;
+import java.util.List;
 
 /**
- * Events and effects as numbers for the history's hash. Made of their contents by hand: the hash
- * codes of enumerations differ from process to process.
+ * Mixes events and effects into the hash of a simulation run. The hash covers decisions only, so
+ * that it survives a change of Java names or of message texts. The hash codes of enums are avoided
+ * because they differ between processes.
  */
 final class Digest {
+
+  private static final List<Class<?>> EVENTS = List.of(Event.class.getPermittedSubclasses());
+  private static final List<Class<?>> REQUESTS = List.of(Request.class.getPermittedSubclasses());
 
   private Digest() {}
 
@@ -19,7 +25,7 @@ final class Digest {
     if (event instanceof Event.Tick) {
       journal.mix(1);
     } else if (event instanceof Event.PingAnswered e) {
-      journal.mix(link(2, e.link(), e.attempt()) + e.reply().name().hashCode());
+      journal.mix(link(2, e.link(), e.attempt()) + e.reply().ordinal());
     } else if (event instanceof Event.HelloHeard e) {
       journal.mix(link(3, e.link(), e.attempt()) + e.payload().hashCode());
     } else if (event instanceof Event.HelloAnswered e) {
@@ -45,16 +51,13 @@ final class Digest {
     } else if (event instanceof Event.IsDownAsked e) {
       journal.mix(8L + e.candidate().hashCode() + 31 * e.epoch());
     } else if (event instanceof Event.ChannelOpened e) {
-      journal.mix(link(9, e.link(), e.attempt()) + e.kind().name().hashCode());
+      journal.mix(link(9, e.link(), e.attempt()) + e.kind().ordinal());
     } else if (event instanceof Event.ChannelClosed e) {
-      journal.mix(
-          link(10, e.link(), e.attempt())
-              + e.kind().name().hashCode()
-              + 31L * e.cause().name().hashCode());
+      journal.mix(link(10, e.link(), e.attempt()) + e.kind().ordinal() + 31L * e.cause().ordinal());
     } else if (event instanceof Event.Saved e) {
       journal.mix(11 + 31 * e.version());
     } else {
-      journal.mix(event.getClass().getSimpleName().hashCode());
+      journal.mix(100L + EVENTS.indexOf(event.getClass()));
     }
   }
 
@@ -62,16 +65,16 @@ final class Digest {
     if (effect instanceof Effect.Send e) {
       journal.mix(link(12, e.link(), e.attempt()) + of(e.request()));
     } else if (effect instanceof Effect.Announce e) {
-      journal.mix(13L + e.notice().event().hashCode() + 31L * e.notice().details().hashCode());
+      journal.mix(13L + e.notice().event().hashCode() + 31L * payload(e.notice()).hashCode());
     } else if (effect instanceof Effect.Save e) {
       journal.mix(14 + e.version());
       journal.mix(of(e.state()));
     } else if (effect instanceof Effect.Answer e) {
       journal.mix(15 + of(e.reply()));
     } else if (effect instanceof Effect.Open e) {
-      journal.mix(link(16, e.link(), e.attempt()) + e.kind().name().hashCode());
+      journal.mix(link(16, e.link(), e.attempt()) + e.kind().ordinal());
     } else if (effect instanceof Effect.Close e) {
-      journal.mix(link(17, e.link(), e.attempt()) + e.kind().name().hashCode());
+      journal.mix(link(17, e.link(), e.attempt()) + e.kind().ordinal());
     } else {
       journal.mix(18);
     }
@@ -87,7 +90,19 @@ final class Digest {
     if (request instanceof Request.ChangeRole order) {
       return 3L + order.primary().map(at -> at.host().hashCode() + at.port()).orElse(0);
     }
-    return request.getClass().getSimpleName().hashCode();
+    if (request instanceof Request.PauseWrites pause) {
+      return 4L + 31 * pause.millis();
+    }
+    return 100L + REQUESTS.indexOf(request.getClass());
+  }
+
+  /** The payload without the prose for operators, which comes last. */
+  private static String payload(Notice notice) {
+    int prose = notice.details().indexOf("reason=\"");
+    if (prose >= 0) {
+      return notice.details().substring(0, prose);
+    }
+    return notice.event().equals("+sentinel-same-id") ? "" : notice.details();
   }
 
   private static long of(DurableState state) {

@@ -29,9 +29,9 @@ public final class Journal {
     return writesLines;
   }
 
-  /** Takes something in. */
+  /** Adds a value and the current time to the hash. */
   public void mix(long value) {
-    long x = (hash ^ value) * PRIME;
+    long x = ((hash + scheduler.now()) ^ value) * PRIME;
     hash = x ^ x >>> 29;
   }
 
@@ -42,7 +42,7 @@ public final class Journal {
 
   /** Something that happened to a host. */
   public void note(Host who, String what) {
-    mix(31L * who.index + what.hashCode());
+    mix(who.index); // Not the text, so that rewording it leaves the hash unchanged.
     if (writesLines) {
       line(who.name, what);
     }

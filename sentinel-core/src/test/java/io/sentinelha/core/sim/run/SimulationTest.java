@@ -42,12 +42,12 @@ final class SimulationTest {
   /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
   @ParameterizedTest
   @CsvSource({
-    "1, ade59538b6e873a1",
-    "2, 8fb85a203c5d7706",
-    "3, 490892ba97d09ebb",
-    "4, c43ac7b2e488d2eb",
-    "5, ec84f89ba3155717",
-    "6, 99b242e6f79feb79"
+    "1, 8775c4d4ce8149e6",
+    "2, 85dd7b76009e847b",
+    "3, 2df836700c8c1404",
+    "4, 3599860134c03a44",
+    "5, b2805d52906bbf40",
+    "6, 59afefb5c4356105"
   })
   void aSeedHasOneHistoryOnEveryMachine(long seed, String hash) {
     assertThat(String.format("%016x", SeedRun.of(seed).hash())).isEqualTo(hash);
