@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
- * The arguments of one request: places in the array that it was received in. Argument 0 is the name
- * of the command. Valid until the command has run; whoever needs them longer takes a {@link #copy}.
+ * The arguments of one request, as offsets into the receive buffer. Argument 0 is the command name.
+ * The instance is reused after the command has run; take a {@link #copy} to keep it.
  */
 public final class Args {
 
@@ -23,14 +23,14 @@ public final class Args {
 
   private int count;
 
-  /** The request as it came, if it is an array of bulk strings in its shortest form. */
+  /** The range of the request in the buffer, if it arrived as canonically encoded RESP. */
   private int rawStart;
 
   private int rawEnd;
 
   public Args() {}
 
-  /** A request of its own, encoded. */
+  /** Encodes the arguments into a request with its own buffer. */
   public static Args of(byte[]... arguments) {
     Encoder encoder = new Encoder();
     encoder.array(arguments.length);
@@ -43,7 +43,7 @@ public final class Args {
     return args;
   }
 
-  /** A request of its own, with these arguments in UTF-8. */
+  /** Encodes the arguments, in UTF-8, into a request with its own buffer. */
   public static Args of(String... arguments) {
     return of(Arrays.stream(arguments).map(a -> a.getBytes(UTF_8)).toArray(byte[][]::new));
   }
@@ -66,7 +66,7 @@ public final class Args {
     return places[2 * Objects.checkIndex(index, count) + 1];
   }
 
-  /** An argument where it stands. */
+  /** A view of an argument, without copying. */
   public Slice slice(int index) {
     return new Slice(buffer, start(index), length(index));
   }
@@ -77,12 +77,11 @@ public final class Args {
     return Arrays.copyOfRange(buffer, start, start + length(index));
   }
 
-  /** A copy of an argument, as a value. */
   public Bytes value(int index) {
     return Bytes.of(bytes(index));
   }
 
-  /** An argument as errors repeat it: one character per byte, up to a byte 0, as C prints it. */
+  /** An argument for an error message: one character per byte, cut at the first NUL as in Redis. */
   public String printed(int index) {
     int from = start(index);
     int length = 0;
@@ -98,7 +97,7 @@ public final class Args {
   }
 
   /**
-   * Whether an argument is this word, whatever the case of its ASCII letters.
+   * Whether an argument equals {@code word}, ignoring ASCII case.
    *
    * @param word of ASCII characters only
    */
@@ -116,7 +115,7 @@ public final class Args {
     return true;
   }
 
-  /** An argument as a 64-bit number, refused with Redis' usual words. */
+  /** Parses an argument as a 64-bit integer, or throws Redis's usual error. */
   public long number(int index) {
     return Numbers.parse(buffer, start(index), length(index), CommandError.NOT_AN_INTEGER);
   }
@@ -128,12 +127,12 @@ public final class Args {
         : OptionalLong.empty();
   }
 
-  /** As {@link #number(int)}, with another refusal. */
+  /** As {@link #number(int)}, with a custom error. */
   public long number(int index, CommandError refusal) {
     return Numbers.parse(buffer, start(index), length(index), refusal);
   }
 
-  /** The request as it goes into a stream: an array of bulk strings. */
+  /** Appends the request as a RESP array of bulk strings. */
   public void encode(Encoder into) {
     if (rawEnd > rawStart) {
       into.raw(buffer, rawStart, rawEnd - rawStart);
@@ -145,7 +144,7 @@ public final class Args {
     }
   }
 
-  /** Where the request stands in {@link #buffer} as it goes into a stream; -1 if it does not. */
+  /** The offset of the canonically encoded request in {@link #buffer}, or -1 if there is none. */
   public int rawStart() {
     return rawEnd > rawStart ? rawStart : -1;
   }
@@ -154,7 +153,7 @@ public final class Args {
     return rawEnd;
   }
 
-  /** A request of its own, valid for ever. */
+  /** A copy that stays valid after the command has run. */
   public Args copy() {
     return from(0);
   }
@@ -168,7 +167,7 @@ public final class Args {
     return of(all);
   }
 
-  /** Bytes of all arguments together. */
+  /** The total length of all arguments in bytes. */
   public long size() {
     long size = 0;
     for (int i = 0; i < count; i++) {
@@ -197,9 +196,9 @@ public final class Args {
   }
 
   /**
-   * Says where the arguments are.
+   * Sets the buffer that the offsets refer to.
    *
-   * @param from of the request as it came; {@code to} if it is in no form that may be passed on
+   * @param from start of the encoded request, or {@code to} if its encoding is not canonical
    */
   void bind(byte[] array, int from, int to) {
     buffer = array;
@@ -207,7 +206,7 @@ public final class Args {
     rawEnd = to;
   }
 
-  /** Moves all places: those so far were relative to the start of the request. */
+  /** Converts offsets that are relative to the start of the request into buffer offsets. */
   void shift(int by) {
     for (int i = 0; i < 2 * count; i += 2) {
       places[i] += by;

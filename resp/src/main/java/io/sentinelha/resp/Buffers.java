@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Large arrays for replies and requests on their way, lent again and again, so that they make no
- * garbage. On the engine's thread.
+ * A pool of byte arrays for requests and replies, which avoids garbage. Use it only on the server's
+ * thread.
  */
 public final class Buffers {
 
-  /** A larger array is made for its purpose alone. */
+  /** Larger arrays are not pooled. */
   public static final int LARGEST = 64 << 10;
 
-  /** A smaller one is garbage like any other. */
+  /** Smaller arrays are not pooled. */
   private static final int SMALLEST = 4 << 10;
 
-  /** Bytes that are kept of each size. */
+  /** The maximum number of bytes pooled for each size. */
   private static final int KEPT = 2 << 20;
 
-  /** By size: of every power of two one. */
+  /** One free list for each power of two. */
   private final List<ArrayDeque<byte[]>> spare = new ArrayList<>();
 
   public Buffers() {
@@ -28,7 +28,7 @@ public final class Buffers {
     }
   }
 
-  /** An array of at least so many bytes, with whatever content. */
+  /** Returns an array of at least the given length. Its content is undefined. */
   public byte[] take(int least) {
     if (least > LARGEST || least <= SMALLEST / 2) {
       return new byte[least];
@@ -38,7 +38,7 @@ public final class Buffers {
     return used == null ? new byte[size] : used;
   }
 
-  /** Gives one back that was taken, or any other; nobody may have it any more. */
+  /** Offers an array to the pool. The caller must not use it afterwards. */
   public void give(byte[] array) {
     int size = array.length;
     if (size >= SMALLEST && size <= LARGEST && Integer.bitCount(size) == 1) {

@@ -8,11 +8,11 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Bytes as text, and back without loss. A password may be any bytes: it was often typed on a
- * machine whose text is not UTF-8. What is UTF-8 is the text that it means; every other byte
- * becomes half a surrogate pair, U+DC80 to U+DCFF, which stands alone in no real text.
+ * Converts between arbitrary bytes and strings without loss, for example for passwords that are not
+ * UTF-8. Valid UTF-8 is decoded normally. Every other byte becomes an unpaired surrogate from
+ * U+DC80 to U+DCFF, which never occurs in real text.
  *
- * @see "PEP 383, which does the same for names of files"
+ * @see "PEP 383, which does the same for file names"
  */
 public final class ByteText {
 
@@ -20,11 +20,10 @@ public final class ByteText {
 
   private ByteText() {}
 
-  /** The text of these bytes. */
   public static String of(byte[] bytes) {
     CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder(); // Reports what is malformed.
     ByteBuffer in = ByteBuffer.wrap(bytes);
-    CharBuffer out = CharBuffer.allocate(bytes.length); // No byte makes more than one character.
+    CharBuffer out = CharBuffer.allocate(bytes.length); // A byte yields at most one character.
     CoderResult result = decoder.decode(in, out, true);
     while (result.isError()) {
       for (int i = 0; i < result.length(); i++) {
@@ -35,7 +34,7 @@ public final class ByteText {
     return out.flip().toString();
   }
 
-  /** The bytes that a text was made of: those of its UTF-8, unless it holds others. */
+  /** The inverse of {@link #of}. */
   public static byte[] toBytes(String text) {
     if (isUtf8(text)) {
       return text.getBytes(StandardCharsets.UTF_8);
@@ -53,12 +52,11 @@ public final class ByteText {
     return bytes.toByteArray();
   }
 
-  /** Whether a text holds no byte that is not UTF-8. */
+  /** Whether the text contains no escaped bytes. */
   public static boolean isUtf8(String text) {
     return text.codePoints().noneMatch(ByteText::isByte);
   }
 
-  /** Whether a code point, which is none of a whole pair, stands for a byte. */
   private static boolean isByte(int codePoint) {
     return codePoint >= BASE + 0x80 && codePoint <= BASE + 0xff;
   }

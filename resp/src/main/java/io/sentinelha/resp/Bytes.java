@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable string of bytes. Channels, patterns and values of the protocol may hold any byte, so
- * they cannot be kept as text without loss. Safe for all threads.
+ * An immutable byte string. Channels, patterns and values may contain any byte, so a {@code String}
+ * cannot hold them without loss.
  */
 public final class Bytes {
 
@@ -32,7 +32,7 @@ public final class Bytes {
     return new Bytes(text.getBytes(UTF_8));
   }
 
-  /** For an array that nobody else keeps. */
+  /** Wraps the array without copying. The caller must not keep it. */
   static Bytes adopt(byte[] content) {
     return new Bytes(content);
   }
@@ -60,7 +60,7 @@ public final class Bytes {
     return new String(content, UTF_8);
   }
 
-  /** The content itself, for readers in this package. */
+  /** The backing array, which must not be modified. */
   byte[] content() {
     return content;
   }

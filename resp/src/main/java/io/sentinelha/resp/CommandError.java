@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * A refusal that a client is told. Handlers throw it; nothing they did before is undone, so they
- * throw before they change anything. Has no stack trace, because it is an answer and no failure.
+ * An error reply, thrown by a command handler. Nothing is rolled back, so handlers throw it before
+ * they change anything. It has no stack trace because it is an ordinary reply.
  */
 public final class CommandError extends RuntimeException {
 
@@ -25,7 +25,7 @@ public final class CommandError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  /** Whether the text holds bytes of a client, one per character. */
+  /** Whether the text is Latin-1, because it quotes raw bytes from the client. */
   private final boolean latin;
 
   private CommandError(String text, boolean latin) {
@@ -34,25 +34,24 @@ public final class CommandError extends RuntimeException {
   }
 
   /**
-   * A refusal.
+   * Creates an error reply.
    *
-   * @param text begins with the code word: {@code ERR syntax error}
+   * @param text starts with the error code, as in {@code ERR syntax error}
    */
   public static CommandError of(String text) {
     return new CommandError(text, false);
   }
 
-  /** As {@link #of}, with bytes of a client in the text, one per character. */
+  /** As {@link #of}, for a Latin-1 text that quotes raw bytes from the client. */
   public static CommandError latin(String text) {
     return new CommandError(text, true);
   }
 
-  /** What the client is told, without the leading minus. */
+  /** The error text, without the leading minus. */
   public String text() {
     return String.valueOf(getMessage());
   }
 
-  /** As it goes over the wire. */
   public byte[] bytes() {
     return text().getBytes(latin ? ISO_8859_1 : UTF_8);
   }

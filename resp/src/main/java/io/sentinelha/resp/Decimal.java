@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.math.BigDecimal;
 import java.util.OptionalLong;
 
-/** Numbers as digits, without going through strings. */
+/** Reads and writes decimal numbers in Netty buffers without creating strings. */
 final class Decimal {
 
   /** Digits of the longest 64-bit number, and its sign. */
@@ -15,8 +15,8 @@ final class Decimal {
   private Decimal() {}
 
   /**
-   * Reads a 64-bit number in the one form that Redis accepts: an optional minus, no plus, no
-   * leading zero, no blank, no minus zero.
+   * Parses a 64-bit integer as strictly as Redis: an optional minus, no plus, no leading zero, no
+   * space, no negative zero.
    *
    * @param from index of the first digit or the sign
    * @return empty when it is anything else, or out of range
@@ -34,7 +34,7 @@ final class Decimal {
     if (at == end || in.getByte(at) == '0') {
       return OptionalLong.empty();
     }
-    long value = 0; // Counted downwards: the range of negative numbers is one larger.
+    long value = 0; // Accumulate negatively, because that range is larger by one.
     for (; at < end; at++) {
       int digit = in.getByte(at) - '0';
       if (digit < 0 || digit > 9 || value < OVERFLOW_GUARD) {

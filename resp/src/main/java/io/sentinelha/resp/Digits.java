@@ -1,6 +1,6 @@
 package io.sentinelha.resp;
 
-/** Texts that are exactly what a 64-bit number looks like in its shortest form. */
+/** Recognizes, parses and writes 64-bit integers in canonical decimal form. */
 public final class Digits {
 
   /** Characters of the longest 64-bit number. */
@@ -37,17 +37,17 @@ public final class Digits {
     return first == '-' || value != Long.MIN_VALUE;
   }
 
-  /** The number that a text is for which {@link #isNumber} holds. */
+  /** Parses text that {@link #isNumber} accepts. */
   public static long parse(byte[] text, int from, int length) {
     boolean negative = text[from] == '-';
-    long value = 0; // Counted downwards: the range of negative numbers is one larger.
+    long value = 0; // Accumulate negatively, because that range is larger by one.
     for (int at = negative ? from + 1 : from; at < from + length; at++) {
       value = value * 10 - (text[at] - '0');
     }
     return negative ? value : -value;
   }
 
-  /** Writes digits so that they end at a place; returns where they begin. */
+  /** Writes the digits backwards from {@code end} and returns the index of the first one. */
   public static int writeBefore(byte[] into, int end, long value) {
     int at = end;
     long rest = value < 0 ? value : -value;

@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Floating-point numbers as Redis 7.0 prints them. */
+/** Formats doubles as Redis 7.0 does. */
 public final class Doubles {
 
   private static final MathContext SEVENTEEN = new MathContext(17, RoundingMode.HALF_EVEN);

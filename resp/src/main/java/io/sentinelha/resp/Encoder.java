@@ -2,7 +2,7 @@ package io.sentinelha.resp;
 
 import java.util.Arrays;
 
-/** Requests in the form in which they go into the append-only file and to replicas. */
+/** Encodes commands as RESP arrays, for the append-only file and the replication stream. */
 public final class Encoder {
 
   private static final int KEPT = 1 << 16;
@@ -27,7 +27,7 @@ public final class Encoder {
     return out;
   }
 
-  /** Begins a request with so many arguments. */
+  /** Writes the header of a command with {@code size} arguments. */
   public Encoder array(int size) {
     return header('*', size);
   }
@@ -46,7 +46,7 @@ public final class Encoder {
     return bulk(bytes, 0, bytes.length);
   }
 
-  /** Bytes as they are. */
+  /** Appends bytes that are already encoded. */
   public Encoder raw(byte[] bytes, int from, int length) {
     reserve(length);
     System.arraycopy(bytes, from, out, at, length);
@@ -63,7 +63,7 @@ public final class Encoder {
     return this;
   }
 
-  /** Makes room for so many bytes more. */
+  /** Ensures capacity for {@code more} additional bytes. */
   public void reserve(int more) {
     if (out.length - at < more) {
       out = Arrays.copyOf(out, Math.max((int) Math.min(2L * out.length, LONGEST_ARRAY), at + more));

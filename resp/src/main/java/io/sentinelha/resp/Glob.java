@@ -6,23 +6,23 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A pattern as Redis understands it, over bytes: {@code *} any run, {@code ?} any one, {@code
- * [abc]}, {@code [a-z]} and {@code [^a]} one of a class, {@code \} takes the next byte as it is. A
- * class that is not closed ends with the pattern; a range given backwards is turned round.
+ * A Redis glob pattern over bytes: {@code *} matches any sequence, {@code ?} any byte, {@code
+ * [abc]}, {@code [a-z]} and {@code [^a]} a character class, and {@code \} escapes the next byte. An
+ * unclosed class extends to the end of the pattern, and a reversed range is swapped.
  *
- * <p>Only the last {@code *} is ever retried, which is enough because everything between two of
- * them has a fixed length. So the time is bounded by the product of both lengths, whatever a
- * hostile pattern looks like. Immutable and safe for all threads.
+ * <p>Matching backtracks only to the last {@code *}, which is enough because the text between two
+ * stars has a fixed length. The time is therefore at most pattern length times text length, even
+ * for a hostile pattern. Instances are immutable.
  */
 public final class Glob {
 
   private static final int ANY_ONE = 256;
   private static final int ANY_RUN = 257;
 
-  /** Everything from here on is the number of a class. */
+  /** Steps from this value up are indexes of character classes. */
   private static final int FIRST_CLASS = 258;
 
-  /** A byte value, one of the above, or a class. */
+  /** Each step is a byte value, a wildcard or a character class. */
   private final int[] steps;
 
   private final BitSet[] classes;
@@ -36,12 +36,12 @@ public final class Glob {
     this.shortest = (int) Arrays.stream(steps).filter(step -> step != ANY_RUN).count();
   }
 
-  /** A pattern that minds the case. */
+  /** Compiles a case-sensitive pattern. */
   public static Glob of(Bytes pattern) {
     return new Glob(new GlobCompiler(pattern, false), false);
   }
 
-  /** A pattern for which ASCII letters of either case are the same. */
+  /** Compiles a pattern that ignores ASCII case. */
   public static Glob ignoringCase(Bytes pattern) {
     return new Glob(new GlobCompiler(pattern, true), true);
   }
@@ -88,7 +88,7 @@ public final class Glob {
     return value >= 'A' && value <= 'Z' ? value + ('a' - 'A') : value;
   }
 
-  /** Turns the bytes of a pattern into steps, once. */
+  /** Compiles a pattern into steps. */
   private static final class GlobCompiler {
     private final byte[] pattern;
     private final boolean ignoreCase;

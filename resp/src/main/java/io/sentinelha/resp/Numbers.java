@@ -2,13 +2,13 @@ package io.sentinelha.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Numbers as text, exactly as strict as Redis. */
+/** Converts between 64-bit integers and decimal bytes, as strictly as Redis does. */
 public final class Numbers {
 
   /** Characters of the longest 64-bit number. */
   public static final int LONGEST = Digits.LONGEST;
 
-  /** Of a positive one; ten times as much as its bound is no 64-bit number. */
+  /** Digits of {@code Long.MAX_VALUE}. The next power of ten would overflow. */
   private static final int LONGEST_DIGITS = 19;
 
   private Numbers() {}
@@ -25,7 +25,7 @@ public final class Numbers {
     return Digits.parse(text, from, length);
   }
 
-  /** Whether the text is what {@link #parse} takes. */
+  /** Whether {@link #parse} accepts the text. */
   public static boolean isNumber(byte[] text, int from, int length) {
     return Digits.isNumber(text, from, length);
   }
@@ -43,7 +43,7 @@ public final class Numbers {
     return value < 0 ? digits + 1 : digits;
   }
 
-  /** Writes a number; returns the place behind it. */
+  /** Writes a number and returns the index after its last digit. */
   public static int write(byte[] into, int from, long value) {
     if (value >= 0 && value <= 9) {
       into[from] = (byte) ('0' + value);
@@ -54,7 +54,6 @@ public final class Numbers {
     return end;
   }
 
-  /** A number's digits. */
   public static byte[] text(long value) {
     return Long.toString(value).getBytes(ISO_8859_1);
   }

@@ -11,7 +11,7 @@ public enum Protocol {
     this.number = number;
   }
 
-  /** The number that HELLO takes and tells: 2 or 3. */
+  /** The version as HELLO names it: 2 or 3. */
   public int number() {
     return number;
   }

@@ -3,10 +3,9 @@ package io.sentinelha.resp;
 import java.io.Serial;
 
 /**
- * The other side broke the protocol; what follows in its stream cannot be understood any more.
+ * Thrown when the peer violates RESP. The rest of its stream cannot be parsed.
  *
- * <p>Carries no stack trace: the place of interest is in the stream, and hostile input must be
- * cheap to refuse.
+ * <p>It has no stack trace, so that hostile input is cheap to reject.
  */
 public class ProtocolException extends Exception {
   @Serial private static final long serialVersionUID = 1L;
@@ -14,7 +13,9 @@ public class ProtocolException extends Exception {
   private final long offset;
 
   /**
-   * @param message what is wrong, in the words that a server sends after {@code -ERR }
+   * Creates the exception.
+   *
+   * @param message the text that a server sends after {@code -ERR }
    * @param offset bytes of the stream before the offending line or value; not negative
    */
   public ProtocolException(String message, long offset) {

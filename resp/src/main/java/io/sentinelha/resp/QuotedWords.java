@@ -7,9 +7,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of a line, as inline requests and configuration files have them: parted by blanks; a
- * word or the rest of one may be quoted, with C's escapes between double quotes and only {@code \'}
- * between single ones. A closing quote ends the word.
+ * Splits and quotes the arguments of inline commands and configuration lines. Whitespace separates
+ * arguments. Double quotes allow C escapes, and single quotes allow only {@code \'}. A closing
+ * quote ends the argument.
  *
  * @see "redis: src/sds.c, sdssplitargs"
  */
@@ -25,7 +25,7 @@ public final class QuotedWords {
     this.end = end;
   }
 
-  /** The words; null when a quote is not closed or something sticks to a closing one. */
+  /** Splits a line. Returns null if a quote is unclosed or is not followed by whitespace. */
   public static byte @Nullable [][] split(byte[] line, int from, int end) {
     QuotedWords words = new QuotedWords(line, from, endOfText(line, from, end));
     List<byte[]> all = new ArrayList<>();
@@ -39,7 +39,7 @@ public final class QuotedWords {
     return all.toArray(byte[][]::new);
   }
 
-  /** A byte 0 ends the line, whatever comes behind it. */
+  /** A NUL byte ends the line. */
   private static int endOfText(byte[] line, int from, int end) {
     int at = from;
     while (at < end && line[at] != 0) {
@@ -48,7 +48,7 @@ public final class QuotedWords {
     return at;
   }
 
-  /** The text as one word: between quotes unless it is plain. */
+  /** Quotes the text if it would not otherwise be read back as one argument. */
   public static String quoted(String text) {
     if (!text.isEmpty()
         && text.chars().allMatch(c -> c > '"' && c < 0x7f && c != '\'' && c != '\\')) {
@@ -57,16 +57,16 @@ public final class QuotedWords {
     return inQuotes(ByteText.toBytes(text));
   }
 
-  /** A word between quotes, of printable ASCII characters only. */
+  /** Quotes the bytes, escaping everything but printable ASCII. */
   public static String inQuotes(byte[] text) {
     return inQuotes(text, false);
   }
 
   /**
-   * A word between quotes.
+   * Quotes the bytes.
    *
-   * @param keepsHigh whether bytes above 127 stay as they are, one character each, so that text in
-   *     UTF-8 can be read
+   * @param keepsHigh whether bytes above 127 stay unescaped, one character each, so that UTF-8 text
+   *     remains readable
    */
   public static String inQuotes(byte[] text, boolean keepsHigh) {
     StringBuilder word = new StringBuilder(text.length + 2).append('"');
@@ -154,12 +154,14 @@ public final class QuotedWords {
     return false;
   }
 
-  /** Fewer than {@link #isBlank}: a vertical tab or a form feed is part of a word, as in Redis. */
+  /**
+   * Narrower than {@link #isBlank}: as in Redis, a vertical tab or form feed does not end a token.
+   */
   private static boolean endsWord(byte c) {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
   }
 
-  /** What C's isspace says. */
+  /** The same as C's {@code isspace}. */
   private static boolean isBlank(byte c) {
     return c == ' ' || (c >= '\t' && c <= '\r');
   }

@@ -6,13 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Arrays;
 
 /**
- * Writes replies, straight into an array, in the protocol of the client. What exists in RESP3 alone
- * is written to RESP2 as Redis does. An aggregate is announced with its size, and exactly so many
- * values must follow; nobody checks.
+ * The reply buffer of one client, which encodes values in RESP2 or RESP3. RESP3 types are converted
+ * for RESP2 clients as Redis does. After an aggregate's header, the caller must write exactly the
+ * announced number of values; this is not checked.
  */
 public final class Reply {
 
-  /** A fuller array is handed over before the command has ended. */
+  /** When the buffer reaches this size, it is drained even in the middle of a command. */
   static final int CHUNK = 64 << 10;
 
   private static final byte[] EMPTY = new byte[0];
@@ -33,10 +33,10 @@ public final class Reply {
   private long handedOver;
   private Runnable onError = () -> {};
 
-  /** Takes what was written when it becomes too much for one array. */
+  /** Receives the encoded bytes when the buffer is drained. */
   @FunctionalInterface
   public interface Drain {
-    /** The bytes are good until this returns. */
+    /** The bytes are valid only during the call. */
     void accept(byte[] bytes, int from, int length);
   }
 
@@ -49,49 +49,47 @@ public final class Reply {
     return resp3;
   }
 
-  /** From here on in this protocol: 2 or 3. */
+  /** Switches to protocol version 2 or 3. */
   public void protocol(int number) {
     resp3 = number == 3;
   }
 
-  /** Whether what is written from here on is thrown away; returns how it was. */
+  /** Sets whether output is discarded, and returns the previous setting. */
   public boolean mute(boolean on) {
     boolean before = muted;
     muted = on;
     return before;
   }
 
-  /** Error replies so far. */
+  /** The number of error replies written. */
   public long errors() {
     return errors;
   }
 
-  /** The last of them. */
   public byte[] lastError() {
     return lastError;
   }
 
-  /** Whom to tell of every error reply, as it is written. */
+  /** Sets the listener that runs whenever an error reply is written. */
   public void onError(Runnable listener) {
     onError = listener;
   }
 
-  /** Bytes that wait to be handed over. */
+  /** The number of bytes not yet drained. */
   public int pending() {
     return at;
   }
 
-  /** Memory that is held. */
   public int capacity() {
     return out.length;
   }
 
-  /** Bytes that were written so far, handed over or not. */
+  /** The total number of bytes written, drained or not. */
   public long written() {
     return handedOver + at;
   }
 
-  /** Hands over what was written. */
+  /** Passes the buffered bytes to the {@link Drain}. */
   public void drain() {
     if (at > 0) {
       int length = at;
@@ -105,7 +103,7 @@ public final class Reply {
     drain.accept(bytes, from, length);
   }
 
-  /** Gives the memory back, when nothing is pending. */
+  /** Returns the buffer to the pool if it is empty. */
   public void release() {
     if (at == 0) {
       buffers.give(out);
@@ -159,12 +157,12 @@ public final class Reply {
     return b == '\r' || b == '\n';
   }
 
-  /** An error; line ends in it become blanks, those behind it go. */
+  /** Writes an error. Trailing line breaks are removed, and others become spaces. */
   public Reply error(String message) {
     return error(message.getBytes(UTF_8));
   }
 
-  /** As {@link #error(String)}, for messages that repeat bytes of the client. */
+  /** As {@link #error(String)}, for messages that quote raw bytes from the client. */
   public Reply error(byte[] message) {
     errors++;
     lastError = message;
@@ -185,7 +183,6 @@ public final class Reply {
     return header(':', value);
   }
 
-  /** A bulk string. */
   public Reply bulk(byte[] bytes, int from, int length) {
     if (begin(length + Numbers.LONGEST + 5)) {
       out[at++] = '$';
@@ -247,7 +244,7 @@ public final class Reply {
     return header('*', size);
   }
 
-  /** A map; keys and values must follow alternating, {@code 2 * pairs} in all. */
+  /** Starts a map. The caller then writes alternating keys and values. */
   public Reply map(long pairs) {
     return resp3 ? header('%', pairs) : header('*', 2 * pairs);
   }
@@ -256,12 +253,12 @@ public final class Reply {
     return header(resp3 ? '~' : '*', size);
   }
 
-  /** An out-of-band message; so many values must follow. */
+  /** Starts an out-of-band push message of {@code size} values. */
   public Reply push(long size) {
     return header(resp3 ? '>' : '*', size);
   }
 
-  /** A truth value; 1 or 0 in RESP2. */
+  /** A boolean; 1 or 0 in RESP2. */
   public Reply bool(boolean value) {
     if (!resp3) {
       return integer(value ? 1 : 0);
@@ -284,7 +281,7 @@ public final class Reply {
     return this;
   }
 
-  /** Text for people: {@code txt} or {@code mkd}. */
+  /** A verbatim string in the format {@code txt} or {@code mkd}. */
   public Reply verbatim(String format, String text) {
     if (!resp3) {
       return bulk(text);
@@ -299,7 +296,6 @@ public final class Reply {
     return raw(bytes, 0, bytes.length);
   }
 
-  /** Bytes that are encoded already. */
   public Reply raw(byte[] bytes, int from, int length) {
     if (begin(length)) {
       System.arraycopy(bytes, from, out, at, length);
@@ -325,7 +321,7 @@ public final class Reply {
     out[at++] = '\n';
   }
 
-  /** Whether so many bytes may be written into the array now; if not, they are too many for it. */
+  /** Reserves buffer space. Returns false if output is muted or the bytes exceed one chunk. */
   private boolean begin(int more) {
     if (muted) {
       return false;

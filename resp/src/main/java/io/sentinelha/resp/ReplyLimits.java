@@ -1,10 +1,10 @@
 package io.sentinelha.resp;
 
 /**
- * How large a reply may be. Memory is taken only for bytes that have arrived, so these bound what a
- * hostile server can make a client do, not what an honest one costs.
+ * Size limits for replies, which protect a client from a hostile server. Memory is allocated only
+ * for bytes that have arrived, so high limits cost nothing.
  *
- * @param depth aggregates within aggregates; positive, default 32
+ * @param depth nesting depth of aggregates; positive, default 32
  * @param elements values in one reply, nested ones included; positive, default 16,777,216
  * @param bulkBytes longest bulk string; positive, default 512 MiB
  * @param lineBytes longest line: a simple string, an error, a number; positive, default 64 KiB

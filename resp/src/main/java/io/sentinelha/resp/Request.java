@@ -8,13 +8,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/**
- * One request: a view of the received bytes, argument by argument. Argument 0 is the name of the
- * command. An argument costs memory only when it is asked for as an array or as text.
- *
- * <p>The view is reused: it is valid until the handler that it was given to returns. Who answers
- * later keeps a {@link #copy()}.
- */
+/** A request as a list of binary arguments in a Netty buffer. Argument 0 is the command name. */
 public final class Request {
 
   /** After a request with more arguments than this the memory for their places is given back. */
@@ -31,12 +25,12 @@ public final class Request {
 
   Request() {}
 
-  /** A request of its own, with these arguments in UTF-8. */
+  /** Creates a request from arguments in UTF-8. */
   public static Request of(String... arguments) {
     return of(Arrays.stream(arguments).map(a -> a.getBytes(UTF_8)).toArray(byte[][]::new));
   }
 
-  /** A request of its own, with copies of these arguments. */
+  /** Creates a request from copies of the arguments. */
   public static Request of(byte[]... arguments) {
     Request request = new Request();
     int offset = 0;
@@ -85,7 +79,7 @@ public final class Request {
   }
 
   /**
-   * Whether an argument is this word, whatever the case of its ASCII letters. Allocates nothing.
+   * Whether an argument equals {@code word}, ignoring ASCII case. Allocates nothing.
    *
    * @param word of ASCII characters only, in any case
    */
@@ -113,7 +107,7 @@ public final class Request {
     return Decimal.parse(buffer, start(index), length(index));
   }
 
-  /** A hash of an argument that is the same for any case of ASCII letters; for name tables. */
+  /** A hash of an argument that ignores ASCII case, for command lookup. */
   public int foldedHash(int index) {
     int start = start(index);
     int end = start + length(index);
@@ -124,7 +118,7 @@ public final class Request {
     return hash;
   }
 
-  /** What {@link #foldedHash(int)} gives for an argument that is this word in ASCII. */
+  /** The value of {@link #foldedHash(int)} for an argument equal to this ASCII string. */
   public static int foldedHash(String word) {
     int hash = 0;
     for (int i = 0; i < word.length(); i++) {
@@ -133,7 +127,7 @@ public final class Request {
     return hash;
   }
 
-  /** A request of its own, with copies of the arguments; valid for ever, for any thread. */
+  /** A copy with its own buffer, which any thread may keep. */
   public Request copy() {
     return tail(0);
   }
@@ -173,7 +167,9 @@ public final class Request {
     base = start;
   }
 
-  /** Ends the view: from here on every access fails instead of reading somebody else's bytes. */
+  /**
+   * Empties the request, so that a stale reference fails instead of reading another one's bytes.
+   */
   void clear() {
     argc = 0;
     buffer = Unpooled.EMPTY_BUFFER;

@@ -3,14 +3,14 @@ package io.sentinelha.resp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds requests in the bytes of one connection as they arrive, and remembers how far it got in one
- * that is not complete, so that no byte is looked at twice.
+ * Parses the requests of one connection incrementally. It remembers its position in an incomplete
+ * request, so that no byte is parsed twice.
  *
- * <p>Positions are kept relative to the start of the request: the caller may move its bytes between
+ * <p>Positions are relative to the start of the request, so the caller may move the bytes between
  * calls.
  */
 public final class RequestReader {
-  /** Of one argument, whatever {@code proto-max-bulk-len} allows: a request must fit an array. */
+  /** Caps {@code proto-max-bulk-len}, because a request must fit in one array. */
   public static final long LONGEST_BULK = 1 << 30;
 
   /** Longest inline request, and longest line that declares a length. */
@@ -18,7 +18,7 @@ public final class RequestReader {
 
   private static final int UNKNOWN = -1;
 
-  /** An argument that is more than ten times as long is read with more care. */
+  /** The fast path leaves arguments of more than ten times this length to the general parser. */
   private static final int SHORT = 100_000;
 
   private static final int UNAUTHENTICATED_ARGUMENTS = 10;
@@ -26,13 +26,13 @@ public final class RequestReader {
 
   private final Args args = new Args();
 
-  /** Of the next byte to look at. */
+  /** The offset of the next byte to parse. */
   private int position;
 
   private int missing;
   private int bulk = UNKNOWN;
 
-  /** Whether every length so far was written as we would write it. */
+  /** Whether the request so far is encoded exactly as {@link Encoder} would encode it. */
   private boolean canonical;
 
   public RequestReader() {}
@@ -42,19 +42,19 @@ public final class RequestReader {
     return args;
   }
 
-  /** Bytes that the pending request needs in all, as far as that is known; else 0. */
+  /** A lower bound for the size of the incomplete request, or 0 if none is known. */
   public int wanted() {
     return bulk == UNKNOWN ? 0 : position + bulk + 2;
   }
 
   /**
-   * Looks for a request in {@code bytes[from, to)}.
+   * Parses one request from {@code bytes[from, to)}.
    *
-   * @param from where the request that is looked for begins
-   * @param most longest argument
+   * @param from the start of the request
+   * @param most the maximum length of an argument
    * @return where the next request begins; -1 when more bytes are needed. {@link Args#count} is 0
    *     for an empty request.
-   * @throws ProtocolException if the bytes are no request; the stream cannot be read any further
+   * @throws ProtocolException if the request is malformed; the stream cannot be read any further
    */
   public int read(byte[] bytes, int from, int to, long most, boolean authenticated)
       throws ProtocolException {
@@ -88,8 +88,8 @@ public final class RequestReader {
   }
 
   /**
-   * Reads a request as nearly all are: it has arrived whole, with few arguments, every length in
-   * its shortest form. Nothing is known about one that is not like this.
+   * The fast path for a complete, canonically encoded request of up to nine arguments. Returns
+   * {@link #UNKNOWN} for anything else.
    */
   private int readWhole(byte[] bytes, int from, int to, long most) {
     if (to - from < 4
@@ -178,7 +178,7 @@ public final class RequestReader {
     }
     args.add(position, bulk);
     position += bulk;
-    // The two bytes behind an argument are skipped, not examined, as Redis does.
+    // Like Redis, accept any two bytes after an argument.
     canonical &= bytes[from + position] == '\r' && bytes[from + position + 1] == '\n';
     position += 2;
     bulk = UNKNOWN;
@@ -186,7 +186,7 @@ public final class RequestReader {
     return true;
   }
 
-  /** Index of the carriage return that ends a line whose end has arrived too. */
+  /** The index of the CR that ends the line, or {@link #UNKNOWN} if the line is incomplete. */
   private int lineEnd(byte[] bytes, int from, int to, String tooLong) throws ProtocolException {
     int bound = Math.min(to - 1, from + LINE);
     for (int at = from; at < bound; at++) {

@@ -11,10 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads replies from the bytes of one connection as they arrive, in either protocol. What belongs
- * to a complete value, or to a complete part of one, is taken from the buffer at once.
+ * Parses RESP2 and RESP3 replies incrementally. Each complete value, or complete element of an
+ * aggregate, is consumed from the buffer at once.
  *
- * <p>Attributes and streamed values of RESP3 are refused: no server sends them unasked.
+ * <p>RESP3 attributes and streamed values are rejected, because no server sends them unrequested.
  */
 public final class RespReader {
 
@@ -25,7 +25,7 @@ public final class RespReader {
   private long consumed;
   private long elements;
 
-  /** Bytes of the current line that were searched for its end in vain. */
+  /** The number of bytes of the current line already searched for its end. */
   private int searched;
 
   public RespReader(ReplyLimits limits) {
@@ -35,7 +35,7 @@ public final class RespReader {
   /**
    * Reads one value.
    *
-   * @param in read from its reader index on; what is left over must come again, followed by more
+   * @param in read from its reader index; pass unconsumed bytes again, followed by new ones
    * @return empty while the value is not complete
    * @throws ProtocolException if the bytes are not RESP or exceed a limit; the stream cannot be
    *     read any further
@@ -58,7 +58,7 @@ public final class RespReader {
     }
   }
 
-  /** Puts a value into the innermost aggregate, and that into the next if it is full now. */
+  /** Adds a value to the open aggregates. Returns the outermost value once it is complete. */
   private @Nullable RespValue close(RespValue complete) {
     RespValue value = complete;
     while (true) {
@@ -161,7 +161,7 @@ public final class RespReader {
     return end - 1;
   }
 
-  /** A length or a size; -1, where that is allowed, says null. */
+  /** Parses a length or element count. If {@code nullable}, -1 stands for null. */
   private int length(ByteBuf in, int start, int end, int most, boolean nullable)
       throws ProtocolException {
     long length = Decimal.parse(in, start + 1, end - start - 1).orElse(Long.MIN_VALUE);
@@ -179,7 +179,7 @@ public final class RespReader {
       throw error("more than " + limits.depth() + " aggregates within each other");
     }
     long items = type == '%' ? 2L * size : size;
-    // Announced items count at once: what can never be accepted is refused at its first line.
+    // Count announced elements now, so that an oversized reply is rejected at its header.
     elements += items;
     if (elements > limits.elements()) {
       throw error("reply of more than " + limits.elements() + " values");
@@ -197,9 +197,7 @@ public final class RespReader {
     return new ProtocolException(message, consumed);
   }
 
-  /**
-   * An aggregate whose items are arriving. Its list grows with them, not with what is announced.
-   */
+  /** An incomplete aggregate. Its list grows as elements arrive, whatever size was announced. */
   private static final class Aggregate {
     private final char type;
     private final int size;

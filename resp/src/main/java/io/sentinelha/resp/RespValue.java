@@ -3,7 +3,7 @@ package io.sentinelha.resp;
 import java.math.BigInteger;
 import java.util.List;
 
-/** One value of the protocol, as a client receives it. Immutable. */
+/** An immutable RESP value, as a client receives it. */
 public sealed interface RespValue {
 
   /** A short text without line ends. */
@@ -12,7 +12,7 @@ public sealed interface RespValue {
   /** An error; the first word is its code. */
   record ErrorReply(String message) implements RespValue {
 
-    /** The code word: {@code ERR}, {@code NOAUTH}. */
+    /** The error code, such as {@code ERR} or {@code NOAUTH}. */
     public String code() {
       int blank = message.indexOf(' ');
       return blank < 0 ? message : message.substring(0, blank);
@@ -22,7 +22,7 @@ public sealed interface RespValue {
   /** A signed 64-bit number. */
   record Int(long value) implements RespValue {}
 
-  /** Any bytes. */
+  /** A binary-safe bulk string. */
   record Bulk(Bytes bytes) implements RespValue {
 
     public String text() {
@@ -39,7 +39,7 @@ public sealed interface RespValue {
     }
   }
 
-  /** Pairs in the order of their arrival. Keys may be any value, and nobody says they differ. */
+  /** Pairs in the order received. Keys may be of any type and are not checked for duplicates. */
   record MapValue(List<Pair> pairs) implements RespValue {
     public MapValue {
       pairs = List.copyOf(pairs);
@@ -49,14 +49,14 @@ public sealed interface RespValue {
   /** One entry of a {@link MapValue}. */
   record Pair(RespValue key, RespValue value) {}
 
-  /** Items in the order of their arrival; nobody says they differ. */
+  /** Items in the order received. They are not checked for duplicates. */
   record SetValue(List<RespValue> items) implements RespValue {
     public SetValue {
       items = List.copyOf(items);
     }
   }
 
-  /** A message that answers no request; its first item names its kind. */
+  /** An out-of-band message. Its first item names its kind. */
   record Push(List<RespValue> items) implements RespValue {
     public Push {
       items = List.copyOf(items);
@@ -68,7 +68,7 @@ public sealed interface RespValue {
   record Bool(boolean value) implements RespValue {}
 
   /**
-   * Text for people.
+   * A verbatim string, meant to be displayed as it is.
    *
    * @param format three characters: {@code txt} or {@code mkd}
    */

@@ -6,12 +6,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 
 /**
- * Appends replies to a buffer, in the protocol of the connection. What exists in RESP3 alone is
- * written to RESP2 as Redis does: a map as a flat array, a set or a push as an array, a boolean as
- * 1 or 0, a double or verbatim text as a bulk string.
+ * Encodes RESP values into a Netty buffer. RESP3 types are converted for RESP2 as Redis does: a map
+ * becomes a flat array, a set or push an array, a boolean 1 or 0, and a double or verbatim string a
+ * bulk string.
  *
- * <p>An aggregate is announced with its size, and exactly so many values must follow; nobody
- * checks. All methods return the writer itself.
+ * <p>After an aggregate's header, the caller must write exactly the announced number of values;
+ * this is not checked. Calls can be chained.
  */
 public final class RespWriter {
 
@@ -27,12 +27,12 @@ public final class RespWriter {
     this.protocol = protocol;
   }
 
-  /** From here on replies go to another buffer. */
+  /** Sends further output to another buffer. */
   public void redirect(ByteBuf target) {
     out = target;
   }
 
-  /** From here on replies are in this protocol. */
+  /** Switches the protocol version for further output. */
   public void protocol(Protocol newProtocol) {
     protocol = newProtocol;
   }
@@ -52,21 +52,21 @@ public final class RespWriter {
     return this;
   }
 
-  /** A simple string; line ends in it become blanks. */
+  /** A simple string. Line breaks become spaces. */
   public RespWriter simple(String text) {
     return line('+', text.getBytes(UTF_8));
   }
 
   /**
-   * An error; line ends in it become blanks.
+   * An error. Line breaks become spaces.
    *
-   * @param message begins with the code word: {@code ERR syntax error}
+   * @param message starts with the error code, as in {@code ERR syntax error}
    */
   public RespWriter error(String message) {
     return error(message.getBytes(UTF_8));
   }
 
-  /** As {@link #error(String)}, for messages that repeat bytes of the client. */
+  /** As {@link #error(String)}, for messages that quote raw bytes from the client. */
   public RespWriter error(byte[] message) {
     errors++;
     return line('-', message);
@@ -121,13 +121,13 @@ public final class RespWriter {
     return isResp3() ? resp3Null() : raw('*', '-', '1');
   }
 
-  /** An array; so many values must follow. */
+  /** Starts an array of {@code size} values. */
   public RespWriter array(int size) {
     header('*', size);
     return this;
   }
 
-  /** A map; keys and values must follow alternating, {@code 2 * pairs} in all. */
+  /** Starts a map. The caller then writes alternating keys and values. */
   public RespWriter map(int pairs) {
     if (isResp3()) {
       header('%', pairs);
@@ -137,13 +137,13 @@ public final class RespWriter {
     return this;
   }
 
-  /** A set; so many values must follow. */
+  /** Starts a set of {@code size} values. */
   public RespWriter set(int size) {
     header(isResp3() ? '~' : '*', size);
     return this;
   }
 
-  /** An out-of-band message; so many values must follow, the first of which names its kind. */
+  /** Starts an out-of-band message of {@code size} values, the first of which names its kind. */
   public RespWriter push(int size) {
     header(isResp3() ? '>' : '*', size);
     return this;
@@ -158,7 +158,7 @@ public final class RespWriter {
     return line(',', digits.getBytes(UTF_8));
   }
 
-  /** A truth value; 1 or 0 in RESP2. */
+  /** A boolean; 1 or 0 in RESP2. */
   public RespWriter bool(boolean value) {
     if (!isResp3()) {
       return integer(value ? 1 : 0);
@@ -168,7 +168,7 @@ public final class RespWriter {
   }
 
   /**
-   * Text for people, which tools show as it is.
+   * A verbatim string, which tools display as it is.
    *
    * @param format of exactly three ASCII characters: {@code txt} or {@code mkd}
    */

@@ -4,7 +4,7 @@ import java.math.BigInteger;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The values that are one line. */
+/** Parses the RESP types that occupy a single line, such as simple strings, errors and numbers. */
 final class ScalarLine {
 
   private static final Pattern INTEGER = Pattern.compile("[+-]?[0-9]{1,19}");
@@ -15,10 +15,10 @@ final class ScalarLine {
   private ScalarLine() {}
 
   /**
-   * The value that a line stands for.
+   * Parses one line.
    *
-   * @param line without its type character and its end
-   * @return null if the line does not fit its type, or the type does not exist
+   * @param line without the type character and the CRLF
+   * @return null if the type is unknown or the line is not valid for it
    */
   static @Nullable RespValue parse(char type, String line) {
     return switch (type) {

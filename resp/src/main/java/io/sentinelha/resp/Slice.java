@@ -4,14 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A range of bytes of an array that belongs to somebody else.
- *
- * @param array never changed through the slice
- * @param start of the range
- * @param length of the range
- */
-@SuppressWarnings("ArrayRecordComponent") // To show bytes without copying them is its purpose.
+/** A view of a range in a byte array. The slice does not own the array and never modifies it. */
+@SuppressWarnings("ArrayRecordComponent") // Its purpose is to avoid a copy.
 public record Slice(byte[] array, int start, int length) {
 
   /** All of an array. */

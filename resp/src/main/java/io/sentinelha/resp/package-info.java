@@ -1,14 +1,11 @@
 /**
- * The Redis serialization protocol, both versions of it: {@link Args} and {@link Reply} are the
- * daemons' side of a connection; {@link RespReader}, {@link RespWriter} and {@link RespValue} are
- * for clients and for other projects. Nothing performs input or output itself; nothing here is safe
- * for use by two threads at once unless it says so.
+ * The Redis serialization protocol, RESP2 and RESP3. The daemons use {@link RequestReader}, {@link
+ * Args} and {@link Reply}; clients and other projects use {@link RespReader}, {@link RespWriter}
+ * and {@link RespValue}. No class here performs I/O, and only immutable ones are thread-safe.
  *
- * <p>Three packages, and the arrows point one way: {@code resp.command} (commands that concern the
- * connection alone) uses {@code resp.server} (listener, connections, dispatch, pub/sub, users),
- * which uses this one. None of them knows what a sentinel, a key or a replica is.
- *
- * <p>Depends on Netty, SLF4J and the JDK.
+ * <p>The subpackages build a server on top: {@code server} dispatches commands, {@code net} handles
+ * sockets, {@code acl} handles users, and {@code command} implements the commands that both daemons
+ * share.
  */
 @NullMarked
 package io.sentinelha.resp;

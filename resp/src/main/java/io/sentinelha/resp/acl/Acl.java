@@ -24,23 +24,23 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All users, and whether what a client wants is allowed. Users are replaced, never changed, so a
- * rule that is refused leaves everything as it was.
+ * The server's access control list: it holds the users, authenticates clients and authorizes
+ * commands. Rules are applied to a copy of a user, so an invalid rule changes nothing.
  */
 public final class Acl implements Access {
 
-  /** Sees to it that changes of users outlive the process. */
+  /** Persists changes to users. */
   public interface Keeper {
 
     /**
-     * Keeps all users as they are now.
+     * Saves the current users.
      *
-     * @param then told once, by any thread: nothing when they are safe, else the error for whoever
-     *     made the change
+     * @param then called once, on any thread: with an empty value on success, otherwise with the
+     *     error reply
      */
     void keep(Consumer<Optional<String>> then);
 
-    /** The most bytes of a name or a rule that can be kept. */
+    /** The maximum length in bytes of a name or rule that can be saved. */
     int longestWord();
   }
 
@@ -57,13 +57,13 @@ public final class Acl implements Access {
   private AclUser defaultUser;
   private @Nullable Keeper keeper;
 
-  /** Whether there is nobody whose requests have to be looked at. */
+  /** Whether all users are unrestricted, so that authorization can be skipped. */
   private boolean everybodyMayAll;
 
   /**
-   * One user, called default, who may do everything and needs no password.
+   * Creates an ACL with only the default user, which is unrestricted and has no password.
    *
-   * @param describe a client for the log, as CLIENT LIST does
+   * @param describe formats a client for ACL LOG, as CLIENT LIST does
    */
   public Acl(CommandServer server, AclSettings settings, Function<Client, String> describe) {
     this.server = server;
@@ -83,14 +83,14 @@ public final class Acl implements Access {
     return user;
   }
 
-  /** All families have brought their commands: the default user may run those, too. */
+  /** Extends the default user's permissions to the commands registered since construction. */
   void commandsComplete() {
     if (defaultUser.root().allCommands) {
       rules.apply(defaultUser, "+@all");
     }
   }
 
-  /** Looks at all the others only if this may have been the last one with limits. */
+  /** Stores a user. Rescans the others only if this may have been the last restricted one. */
   private void put(AclUser user) {
     Users.Entry before = users.put(user.name(), user);
     if (before != null && !before.mayEverything() && user.mayEverything()) {
@@ -110,7 +110,7 @@ public final class Acl implements Access {
     server.restricted(!everybodyMayAll);
   }
 
-  /** From now on changes are kept; without a keeper they last as long as the process. */
+  /** Sets where changes are saved. Without a store, they are lost when the process exits. */
   public void keptBy(Keeper who) {
     keeper = who;
   }
@@ -120,7 +120,7 @@ public final class Acl implements Access {
     return keeper;
   }
 
-  /** The setting {@code dir}, where the server has one. */
+  /** The {@code dir} setting, or the working directory if the server has no such setting. */
   Path directory() {
     Setting dir = server.settings().find("dir");
     return Path.of(dir == null ? "" : dir.get());
@@ -130,7 +130,7 @@ public final class Acl implements Access {
     return log;
   }
 
-  // --- Coming in ---
+  // --- Authentication ---
 
   @Override
   public boolean isOpen() {
@@ -147,14 +147,14 @@ public final class Acl implements Access {
     Client client = call.client();
     AclUser user = users.get(name);
     if (user == null || !user.enabled || !hasPassword(user, password)) {
-      log(client, Denial.Kind.AUTH, call.args().text(0), name); // As it was typed.
+      log(client, Denial.Kind.AUTH, call.args().text(0), name); // Log the command as typed.
       return WRONG;
     }
     client.authenticate(true, name);
     return null;
   }
 
-  /** Whether the default user has this password, and needs one. */
+  /** Whether the default user requires a password and accepts this one. */
   public boolean asksFor(String password) {
     return needsPassword() && hasPassword(defaultUser, ByteText.toBytes(password));
   }
@@ -171,7 +171,7 @@ public final class Acl implements Access {
     return found;
   }
 
-  // --- What a request may do ---
+  // --- Authorization ---
 
   @Override
   public @Nullable CommandError check(Client client, Command command, Args args, boolean inExec) {
@@ -217,9 +217,9 @@ public final class Acl implements Access {
   }
 
   /**
-   * Whether a user may run a request.
+   * Checks a request for ACL DRYRUN.
    *
-   * @return null if so, else the reason, one character per byte
+   * @return null if it is allowed, otherwise the reason in Latin-1
    */
   public @Nullable String refusal(String name, Command command, Args args) {
     AclUser user = users.get(name);
@@ -259,17 +259,17 @@ public final class Acl implements Access {
     return "user " + latin(user.name()) + " " + user.rules(rules.selectors());
   }
 
-  /** What ACL GETUSER tells; null if there is no such user. */
+  /** The reply data for ACL GETUSER, or null if there is no such user. */
   public @Nullable Description describe(String name) {
     AclUser user = users.get(name);
     return user == null ? null : Description.of(user, rules.selectors());
   }
 
   /**
-   * Applies rules to a user, who is made if there is none of that name.
+   * Applies rules to a user, creating the user if necessary.
    *
-   * @param words one character per byte
-   * @throws IllegalArgumentException if one cannot be read; nothing has changed then
+   * @param words the rules, one character per byte
+   * @throws IllegalArgumentException if a rule is invalid; the user is then unchanged
    */
   public void set(String name, List<String> words) {
     if (name.chars().anyMatch(c -> c == 0 || c == ' ' || (c >= '\t' && c <= '\r'))) {
@@ -289,7 +289,7 @@ public final class Acl implements Access {
     endForbiddenSubscriptions(user);
   }
 
-  /** The password of the default user, as requirepass has it; empty for none. */
+  /** Applies {@code requirepass} to the default user. An empty string removes the password. */
   void password(String text) {
     AclUser user = defaultUser.copy();
     rules.apply(user, "resetpass");
@@ -297,7 +297,7 @@ public final class Acl implements Access {
     put(user);
   }
 
-  /** Takes away users and their connections; returns how many there were. */
+  /** Deletes users, disconnects their clients, and returns the number deleted. */
   public int delete(Collection<String> names) {
     int count = 0;
     for (String name : names) {
@@ -337,15 +337,15 @@ public final class Acl implements Access {
     }
   }
 
-  // --- All at once ---
+  // --- Loading ---
 
   /**
-   * Replaces all users by those of some lines.
+   * Replaces all users with those of an ACL file.
    *
    * @param lines {@code user NAME RULES}, one character per byte; blank ones and comments are
    *     skipped
-   * @param origin of the lines, for messages
-   * @throws IllegalArgumentException telling all that is wrong; nothing has changed then
+   * @param origin the file name, for error messages
+   * @throws IllegalArgumentException listing every error; the users are then unchanged
    */
   void load(List<String> lines, String origin) {
     users = UserFileReader.read(rules, lines, origin);
@@ -359,7 +359,7 @@ public final class Acl implements Access {
     endForbiddenSubscriptions(defaultUser);
   }
 
-  /** Defines a user anew, from a directive of the configuration. */
+  /** Creates or replaces a user from a {@code user} directive. */
   void define(String name, List<String> words) {
     put(rules.user(name, words));
   }

@@ -9,15 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The file that users are kept in. */
+/** Reads and writes the file named by {@code aclfile}. */
 final class AclFile {
 
   private AclFile() {}
 
   /**
-   * Its lines, one character per byte.
+   * Reads the lines, one character per byte.
    *
-   * @throws IllegalArgumentException with a sentence for the user
+   * @throws IllegalArgumentException with a message for the operator
    */
   static List<String> read(Path file) {
     try {

@@ -6,12 +6,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
-/** What was refused lately, newest first; the same again within a minute is counted, not added. */
+/**
+ * The entries of ACL LOG: recent denials, newest first. A repeat within a minute increments the
+ * existing entry.
+ */
 public final class AclLog {
 
   private static final long SAME_MILLIS = 60_000;
 
-  /** One refusal, or several alike. */
+  /** A denial and the number of times it occurred. */
   public static final class Entry {
     private final Denial.Kind kind;
     private final String context;
@@ -46,12 +49,12 @@ public final class AclLog {
       return kind.name().toLowerCase(Locale.ROOT);
     }
 
-    /** {@code toplevel} or {@code multi}. */
+    /** {@code toplevel}, {@code multi} or {@code lua}. */
     public String context() {
       return context;
     }
 
-    /** One character per byte. */
+    /** The denied command, key or channel, one character per byte. */
     public String object() {
       return object;
     }
@@ -64,7 +67,7 @@ public final class AclLog {
       return (nowMillis - millis) / 1000.0;
     }
 
-    /** The line of CLIENT LIST. */
+    /** The client, formatted as in CLIENT LIST. */
     public String client() {
       return client;
     }
@@ -97,7 +100,6 @@ public final class AclLog {
     entries.clear();
   }
 
-  /** The newest ones. */
   public List<Entry> newest(long count) {
     return entries.stream().limit(count).toList();
   }

@@ -11,7 +11,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The directives about users: requirepass, user, aclfile and what new users begin with. */
+/**
+ * The ACL directives: {@code requirepass}, {@code user}, {@code aclfile}, {@code
+ * acl-pubsub-default} and {@code acllog-max-len}.
+ */
 public final class AclSettings {
 
   private static final Logger log = LoggerFactory.getLogger(AclSettings.class);
@@ -38,7 +41,7 @@ public final class AclSettings {
     return logLength.value();
   }
 
-  /** Declares them; {@code acl} follows them. */
+  /** Registers the directives and applies their values to {@code acl}. */
   public void register(Registry registry, Acl acl) {
     registry.setting(password.secret()).onChange(() -> passwordSet(acl));
     registry.setting(file.fixed());
@@ -48,7 +51,7 @@ public final class AclSettings {
     registry.beforeStart(() -> start(acl));
   }
 
-  /** The same value again must not undo what rules have given the default user since. */
+  /** Ignores an unchanged value, which would otherwise undo later rules for the default user. */
   private void passwordSet(Acl acl) {
     if (!password.value().equals(appliedPassword)) {
       appliedPassword = password.value();
@@ -77,8 +80,8 @@ public final class AclSettings {
   }
 
   /**
-   * Beside an aclfile there may be no user directives, but for those that CONFIG REWRITE of earlier
-   * versions wrote: all users, of whom the default one is always one.
+   * {@code user} directives conflict with {@code aclfile}. Those that CONFIG REWRITE of earlier
+   * versions wrote are tolerated; they always include the default user.
    */
   private void ignoreDirectives() {
     List<String> names = users.defined().stream().map(words -> words.get(0)).toList();
@@ -92,7 +95,7 @@ public final class AclSettings {
     }
   }
 
-  /** Refuses user directives beside an aclfile that somebody else has written. */
+  /** Rejects {@code user} directives next to {@code aclfile}, unless CONFIG REWRITE wrote them. */
   static void requireLeftovers(Collection<String> names) {
     if (!names.isEmpty() && !names.contains("default")) {
       throw new IllegalArgumentException(
@@ -101,9 +104,9 @@ public final class AclSettings {
   }
 
   /**
-   * Reads all users from the file.
+   * Replaces all users with those in the ACL file.
    *
-   * @throws IllegalArgumentException with a sentence for the user; nothing has changed then
+   * @throws IllegalArgumentException with a message for the operator; the users are then unchanged
    */
   public void load(Acl acl) {
     acl.load(AclFile.read(path(acl)), file.value());
@@ -120,7 +123,7 @@ public final class AclSettings {
     }
   }
 
-  /** Whether users are kept in a file of their own. */
+  /** Whether {@code aclfile} is set. */
   public boolean hasFile() {
     return !file.value().isEmpty();
   }

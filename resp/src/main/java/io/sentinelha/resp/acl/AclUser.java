@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A user: how to come in, and selectors of which one must allow a request. */
+/** An ACL user: its passwords, and its selectors, at least one of which must allow a request. */
 final class AclUser implements Users.Entry {
 
-  /** Whether payloads of RESTORE are to be checked; only told, since they always are. */
+  /** The sanitize-payload flag. It is only reported, because RESTORE always validates payloads. */
   enum Sanitize {
     UNSAID(""),
     SKIP("skip-sanitize-payload"),
@@ -32,7 +32,7 @@ final class AclUser implements Users.Entry {
   Sanitize sanitize = Sanitize.UNSAID;
   final Set<String> hashes = new LinkedHashSet<>(2);
 
-  /** The first is the one that rules outside of parentheses speak of. */
+  /** The first is the root selector, to which rules outside parentheses apply. */
   final List<Selector> selectors = new ArrayList<>(1);
 
   AclUser(String name, boolean allChannels) {
@@ -88,7 +88,7 @@ final class AclUser implements Users.Entry {
     return selectors.stream().anyMatch(selector -> selector.allowsChannel(channel, pattern));
   }
 
-  /** As ACL GETUSER tells them. */
+  /** The flags that ACL GETUSER reports. */
   List<String> flags() {
     List<String> flags = new ArrayList<>();
     flags.add(enabled ? "on" : "off");
@@ -101,7 +101,7 @@ final class AclUser implements Users.Entry {
     return flags;
   }
 
-  /** All rules, as they stand behind the name in a file. */
+  /** The rules as they follow the user name in an ACL file. */
   String rules(SelectorRules reader) {
     List<String> parts = new ArrayList<>(flags());
     hashes.forEach(hash -> parts.add("#" + hash));

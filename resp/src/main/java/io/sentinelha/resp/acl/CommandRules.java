@@ -10,8 +10,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the commands that a selector allows into few rules: from all or none on, categories as long
- * as one fits more commands than not, then what is left one by one.
+ * Formats a selector's allowed commands as a short list of ACL rules. It starts from {@code +@all}
+ * or {@code -@all}, adds categories while they match more commands than they miss, and lists the
+ * remaining commands individually.
  *
  * @see "redis: src/acl.c, ACLDescribeSelectorCommandRules"
  */
@@ -22,7 +23,7 @@ final class CommandRules {
   /** What the rules so far would allow. */
   private final Selector built = new Selector(false);
 
-  /** What is left of the wanted commands when categories are taken away. */
+  /** The target commands that the categories so far do not cover. */
   private final Selector rest;
 
   private final Selector wanted;

@@ -1,14 +1,14 @@
 package io.sentinelha.resp.acl;
 
 /**
- * Why a user may not do something.
+ * The reason why the ACL denies a request, with Redis's error texts for it.
  *
  * @param what the command's full name, the key or the channel
- * @param position of the argument that is meant; 0 for the command itself
+ * @param position the index of the denied argument; 0 for the command itself
  */
 record Denial(Kind kind, String what, int position) {
 
-  /** In the order of their weight: with several selectors the weightiest reason is told. */
+  /** In ascending priority: if several selectors deny a request, the highest is reported. */
   enum Kind {
     COMMAND,
     KEY,
@@ -16,7 +16,7 @@ record Denial(Kind kind, String what, int position) {
     CHANNEL
   }
 
-  /** What a client is told. */
+  /** The text of the NOPERM error. */
   String sentence() {
     return "this user has no permissions to "
         + switch (kind) {
@@ -38,7 +38,7 @@ record Denial(Kind kind, String what, int position) {
         };
   }
 
-  /** What EXEC tells of a command that was allowed when it was queued. */
+  /** The error of EXEC for a command that was still allowed when it was queued. */
   String sentenceInExec() {
     return "ACLs rules changed between the moment the transaction was accumulated and the EXEC"
         + " call. This command is no longer allowed for the following reason: no permission to "
@@ -60,7 +60,7 @@ record Denial(Kind kind, String what, int position) {
         };
   }
 
-  /** Weightier than another, or about a later argument. */
+  /** Whether this has a higher priority than {@code other}, or the same and a later argument. */
   boolean isMoreThan(Denial other) {
     int order = kind.compareTo(other.kind);
     return order > 0 || (order == 0 && position > other.position);

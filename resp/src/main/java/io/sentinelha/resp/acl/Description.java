@@ -3,7 +3,7 @@ package io.sentinelha.resp.acl;
 import java.util.List;
 
 /**
- * A user as ACL GETUSER tells of one. Texts have one character per byte.
+ * The data that ACL GETUSER reports for a user. Strings have one character per byte.
  *
  * @param selectors the root first
  */

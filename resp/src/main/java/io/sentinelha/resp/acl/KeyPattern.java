@@ -6,7 +6,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.Glob;
 
 /**
- * Keys that may be read, written or both.
+ * An ACL key pattern with its read and write permissions.
  *
  * @param text the pattern, one character per byte
  */
@@ -16,17 +16,16 @@ record KeyPattern(String text, boolean read, boolean write, Glob glob) {
     return new KeyPattern(text, read, write, Glob.of(Bytes.of(text.getBytes(ISO_8859_1))));
   }
 
-  /** The same pattern for more. */
+  /** This pattern with the permissions of both. */
   KeyPattern with(KeyPattern other) {
     return new KeyPattern(text, read || other.read, write || other.write, glob);
   }
 
-  /** Whether it lets a command that reads or writes have this key. */
   boolean allows(Bytes key, KeyUse use) {
     return allows(use) && glob.matches(key);
   }
 
-  /** Whether it lets a command that reads or writes have every key there is. */
+  /** Whether it permits this kind of access to every key. */
   boolean allowsAll(KeyUse use) {
     return allows(use) && text.equals("*");
   }
@@ -35,7 +34,7 @@ record KeyPattern(String text, boolean read, boolean write, Glob glob) {
     return (!use.reads() || read) && (!use.writes() || write);
   }
 
-  /** As a rule. */
+  /** Formats it as an ACL rule. */
   String rule() {
     return (read && write ? "~" : read ? "%R~" : "%W~") + text;
   }

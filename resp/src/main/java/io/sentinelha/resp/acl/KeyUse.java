@@ -5,7 +5,7 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.List;
 
-/** What a request does to the content of its keys; looking whether one is there is neither. */
+/** Whether a command reads or writes the values of its keys. An existence check does neither. */
 record KeyUse(boolean reads, boolean writes) {
 
   static KeyUse of(Command command, KeySpec spec, Args args) {

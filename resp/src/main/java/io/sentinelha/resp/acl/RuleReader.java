@@ -9,13 +9,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the rules of users where there is no server: for configurations that are looked at. */
+/** Validates ACL rules without a running server, for configuration checks. */
 public final class RuleReader {
 
   /**
-   * How a user comes in.
+   * A user's authentication settings.
    *
-   * @param hashes of passwords, in hexadecimal digits
+   * @param hashes SHA-256 hashes of the passwords, in hexadecimal
    */
   public record Login(boolean isEnabled, boolean needsNoPassword, Set<String> hashes) {
 
@@ -23,7 +23,7 @@ public final class RuleReader {
       hashes = Set.copyOf(hashes);
     }
 
-    /** Never shows a hash: this text may end up in a log. */
+    /** Omits the hashes, because this text may be logged. */
     @Override
     public String toString() {
       return "Login[isEnabled=" + isEnabled + ", passwords=" + hashes.size() + "]";
@@ -33,7 +33,7 @@ public final class RuleReader {
   private final UserRules rules;
 
   /**
-   * A reader.
+   * Creates a validator.
    *
    * @param table the commands that rules may name
    */
@@ -42,10 +42,10 @@ public final class RuleReader {
   }
 
   /**
-   * Reads the rules of a new user.
+   * Parses the rules of a new user.
    *
-   * @param words as text, see {@link ByteText}
-   * @throws IllegalArgumentException with Redis' words if one cannot be read
+   * @param words the rules, decoded by {@link ByteText}
+   * @throws IllegalArgumentException with Redis's message if a rule is invalid
    */
   public Login read(String name, List<String> words) {
     AclUser user = rules.user(name, words.stream().map(RuleReader::latin).toList());
@@ -53,16 +53,17 @@ public final class RuleReader {
   }
 
   /**
-   * Reads an aclfile.
+   * Validates an ACL file.
    *
-   * @throws IllegalArgumentException with the words of a server that does not start with it
+   * @throws IllegalArgumentException with the message that the server would give at startup
    */
   public void read(Path file) {
     var unused = UserFileReader.read(rules, AclFile.read(file), file.toString());
   }
 
   /**
-   * Looks at the users whom directives define beside an aclfile.
+   * Checks the names from {@code user} directives of a configuration that also sets {@code
+   * aclfile}.
    *
    * @throws IllegalArgumentException as {@link #read(Path)}
    */

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One set of rules: commands, keys and channels that belong together. A request must be allowed in
- * whole by one selector of its user. Built by {@link SelectorRules}.
+ * An ACL selector: a set of allowed commands, keys and channels. One selector must allow a request
+ * in full. Built by {@link SelectorRules}.
  */
 final class Selector {
 
-  /** Commands whose arguments from the first on are channels, and whether only the first is. */
+  /** Commands that take channels. The value is true if only the first argument is a channel. */
   private static final Map<String, Boolean> CHANNELS =
       Map.of(
           "publish",
@@ -41,7 +41,7 @@ final class Selector {
   boolean allKeys;
   boolean allChannels;
 
-  /** Every command is allowed, without looking. */
+  /** If set, {@link #commands} need not be consulted. */
   boolean allCommands;
 
   /** Whether commands that do not exist yet would be allowed. */
@@ -73,7 +73,6 @@ final class Selector {
     return copy;
   }
 
-  /** Whether nothing has to be looked at. */
   boolean allowsEverything() {
     return allCommands && allKeys && allChannels;
   }
@@ -127,7 +126,7 @@ final class Selector {
     for (KeySpec spec : command.keys()) {
       List<Integer> positions = spec.isKey() ? spec.positions(command.name(), args) : null;
       if (positions == null) {
-        continue; // The command itself will refuse such a request.
+        continue; // The command itself rejects a malformed request.
       }
       KeyUse use = KeyUse.of(command, spec, args);
       for (int position : positions) {
@@ -162,7 +161,7 @@ final class Selector {
     return null;
   }
 
-  /** Whether it may listen to or speak on a channel; a pattern must be listed as it is. */
+  /** Whether the channel is allowed. A PSUBSCRIBE pattern must match a rule literally. */
   boolean allowsChannel(Bytes channel, boolean pattern) {
     if (allChannels) {
       return true;
@@ -176,23 +175,23 @@ final class Selector {
     return new String(args.buffer(), args.start(index), args.length(index), ISO_8859_1);
   }
 
-  // --- As rules ---
+  // --- Formatting ---
 
-  /** {@code ~k* %R~r*}. */
+  /** The key rules, such as {@code ~k* %R~r*}. */
   String keyRules() {
     return allKeys
         ? "~*"
         : keys.values().stream().map(KeyPattern::rule).collect(Collectors.joining(" "));
   }
 
-  /** {@code &ch*}. */
+  /** The channel rules, such as {@code &ch*}. */
   String channelRules() {
     return allChannels
         ? "&*"
         : channels.keySet().stream().map(text -> "&" + text).collect(Collectors.joining(" "));
   }
 
-  /** All of it; commands as {@link CommandRules} puts them. */
+  /** All rules of the selector, given the output of {@link CommandRules}. */
   String rules(String commandRules) {
     List<String> parts = new ArrayList<>();
     parts.add(keyRules());

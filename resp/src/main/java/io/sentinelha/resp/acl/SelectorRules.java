@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads rules about commands, keys and channels: {@code +get}, {@code -@write}, {@code ~key*},
- * {@code %R~key*}, {@code &channel}. Refusals are {@link IllegalArgumentException}s with Redis'
- * words.
+ * Parses ACL rules for commands, keys and channels, such as {@code +get}, {@code -@write}, {@code
+ * %R~key*} and {@code &channel}. An invalid rule throws {@link IllegalArgumentException} with
+ * Redis's message.
  *
  * @see "redis: src/acl.c, ACLSetSelector"
  */
@@ -56,7 +56,7 @@ final class SelectorRules {
       }
       case "allcommands", "+@all" -> allCommands(selector);
       case "nocommands", "-@all" -> noCommands(selector);
-      case "alldbs" -> {} // Valkey 9.1 writes it for everybody whose databases are not limited.
+      case "alldbs" -> {} // Valkey 9.1 writes this for users without database limits.
       default -> other(selector, rule);
     }
   }
@@ -75,7 +75,7 @@ final class SelectorRules {
     selector.firstArguments.clear();
   }
 
-  /** Commands and subcommands. */
+  /** Visits all commands and subcommands. */
   void everyCommand(Consumer<Command> taker) {
     for (Command command : table.all()) {
       taker.accept(command);
@@ -193,7 +193,7 @@ final class SelectorRules {
     return table.in(category);
   }
 
-  /** The words of {@code (+get ~key*)}; null if it is not that. */
+  /** The rules inside a selector such as {@code (+get ~key*)}, or null without the parentheses. */
   static @Nullable List<String> inner(String rule) {
     if (rule.length() < 2 || !rule.startsWith("(") || !rule.endsWith(")")) {
       return null;

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Reads the lines of an aclfile, once.
+ * Parses the lines of an ACL file into users.
  *
- * <p>A large file is made by a program: its lines differ in names, passwords and patterns, and none
- * of these makes a line right or wrong. So only the first line of each shape is read rule by rule.
- * The others stay text, with hashes for passwords, until somebody asks for their user.
+ * <p>Large files are generated, and their lines differ only in names, passwords and patterns, which
+ * do not affect validity. So only the first line of each shape is parsed rule by rule. The others
+ * are kept as text, with passwords hashed, until their user is needed.
  */
 final class UserFileReader {
 
@@ -24,7 +24,7 @@ final class UserFileReader {
   private static final int MOST_SHAPES = 1_000;
   private static final HexFormat HEX = HexFormat.of();
 
-  /** What the users of lines of one shape have in common. */
+  /** What all lines of one shape have in common. */
   private record Shape(UserRules rules, boolean mayEverything) {}
 
   private static final class Unbuilt implements Users.Entry {
@@ -55,10 +55,10 @@ final class UserFileReader {
   private final Users users = new Users();
   private final MessageDigest digest = UserRules.sha256();
 
-  /** The present line's rules without what is a user's own. */
+  /** The current line's shape: its rules without passwords, hashes and patterns. */
   private final StringBuilder outline = new StringBuilder();
 
-  /** The present line's rules without a password. */
+  /** The current line's rules, with passwords replaced by hashes. */
   private final StringBuilder kept = new StringBuilder();
 
   private UserFileReader(UserRules rules) {
@@ -66,12 +66,12 @@ final class UserFileReader {
   }
 
   /**
-   * The users of some lines.
+   * Parses the lines.
    *
    * @param lines {@code user NAME RULES}, one character per byte; blank ones and comments are
    *     skipped
-   * @param origin of the lines, for messages
-   * @throws IllegalArgumentException telling all that is wrong
+   * @param origin the file name, for error messages
+   * @throws IllegalArgumentException listing every error
    */
   static Users read(UserRules rules, List<String> lines, String origin) {
     UserFileReader reader = new UserFileReader(rules);
@@ -120,7 +120,10 @@ final class UserFileReader {
     return user;
   }
 
-  /** False if a rule depends on what others say in detail: a removal, or a part of a selector. */
+  /**
+   * Computes the line's shape. Returns false if it has none: it removes a password or has a
+   * selector.
+   */
   private boolean outline(String line, int rulesAt) {
     outline.setLength(0);
     kept.setLength(0);
@@ -142,14 +145,15 @@ final class UserFileReader {
       }
       kept.append(' ');
       int own = ownPart(line, from, to);
-      outline.append(line, from, own).append(own < to ? "\n " : " "); // No line has a line feed.
+      // No line contains a line feed.
+      outline.append(line, from, own).append(own < to ? "\n " : " ");
       from = startOfWord(line, to);
     }
     return true;
   }
 
   /**
-   * Where a rule's password, hash or pattern begins; its end if it has none that any may replace.
+   * The index of the rule's password, hash or pattern, or {@code to} if it has no variable part.
    */
   private static int ownPart(String line, int from, int to) {
     return switch (line.charAt(from)) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The directive {@code user NAME RULE ...}, which may stand several times. */
+/** The repeatable directive {@code user NAME RULE ...}. */
 final class UserLines extends Setting {
 
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"'\\\\]]+");
@@ -23,9 +23,9 @@ final class UserLines extends Setting {
   private @Nullable Acl acl;
 
   /**
-   * The directive.
+   * Creates the setting.
    *
-   * @param hasFile whether users are kept in a file of their own
+   * @param hasFile whether {@code aclfile} is set
    */
   UserLines(BooleanSupplier hasFile) {
     super("user");
@@ -37,7 +37,7 @@ final class UserLines extends Setting {
     return this;
   }
 
-  /** Name and rules of each. */
+  /** The name and rules of each directive. */
   List<List<String>> defined() {
     return List.copyOf(defined.values());
   }
@@ -62,7 +62,7 @@ final class UserLines extends Setting {
     return "";
   }
 
-  /** The lines that would define the users as they are now; none if a file of their own does. */
+  /** The directives for the current users, or none if {@code aclfile} is set. */
   @Override
   public List<String> lines() {
     return acl == null || hasFile.getAsBoolean()
@@ -70,7 +70,7 @@ final class UserLines extends Setting {
         : acl.lines().stream().map(UserLines::quoted).toList();
   }
 
-  /** The words of a line whose characters are bytes, each written so that it is read again. */
+  /** Quotes the arguments of a Latin-1 line so that they are read back unchanged. */
   private static String quoted(String line) {
     return Arrays.stream(line.split(" ", -1))
         .map(word -> PLAIN.matcher(word).matches() ? word : QuotedWords.inQuotes(latin(word)))
@@ -86,7 +86,7 @@ final class UserLines extends Setting {
     if (words.size() == 1) {
       parse(words.get(0));
     } else {
-      define(words); // A password may have blanks.
+      define(words); // A password may contain spaces.
     }
   }
 

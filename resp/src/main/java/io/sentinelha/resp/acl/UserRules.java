@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 
 /**
- * Reads the rules of ACL SETUSER into a user. Refusals are {@link IllegalArgumentException}s with
- * Redis' words.
+ * Parses the rules of ACL SETUSER and applies them to a user. An invalid rule throws {@link
+ * IllegalArgumentException} with Redis's message.
  *
  * @see "redis: src/acl.c, ACLSetUser"
  */
@@ -35,7 +35,7 @@ final class UserRules {
     this.allChannels = allChannels;
   }
 
-  /** Rules that mean the same whatever becomes of acl-pubsub-default. */
+  /** A parser that keeps the current value of {@code acl-pubsub-default}. */
   UserRules asTheyAreNow() {
     boolean all = allChannels.getAsBoolean();
     return new UserRules(selectors, () -> all);
@@ -50,7 +50,7 @@ final class UserRules {
   }
 
   /**
-   * Puts together what blanks between parentheses have cut apart.
+   * Joins the arguments of each parenthesized selector into one rule.
    *
    * @throws IllegalArgumentException if a parenthesis is not closed
    */
@@ -85,17 +85,15 @@ final class UserRules {
     return blank < 0 ? text : text.substring(0, blank);
   }
 
-  /** A new user with some rules. */
   AclUser user(String name, List<String> words) {
     AclUser user = newUser(name);
     merge(words).forEach(rule -> apply(user, rule));
     return user;
   }
 
-  /** Applies a rule. */
   void apply(AclUser user, String rule) {
     switch (rule.toLowerCase(Locale.ROOT)) {
-      case "" -> {} // As Redis: says nothing.
+      case "" -> {} // Redis ignores an empty rule.
       case "on" -> user.enabled = true;
       case "off" -> user.enabled = false;
       case "nopass" -> {
@@ -171,7 +169,7 @@ final class UserRules {
     return hash;
   }
 
-  /** Whether a part of a text has the form of a hash. */
+  /** Whether the range is a SHA-256 hash in lowercase hexadecimal. */
   static boolean isHash(String text, int from, int to) {
     for (int at = from; at < to; at++) {
       char digit = text.charAt(at);

@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Users by name. One that is only text so far is built when it is first asked for. */
+/** The ACL users by name. A user loaded from a file is parsed on first use. */
 final class Users {
 
-  /** A user, or what it takes to build one. */
+  /** A user, or the unparsed rules for one. */
   interface Entry {
 
     AclUser build(String name);
@@ -31,7 +31,7 @@ final class Users {
     return user;
   }
 
-  /** Returns the one that had this name. */
+  /** Returns the previous entry of this name, if any. */
   @Nullable Entry put(String name, Entry entry) {
     return entries.put(name, entry);
   }
@@ -53,7 +53,7 @@ final class Users {
     return List.copyOf(entries.keySet());
   }
 
-  /** Sorted by name; those that are built for this are not kept. */
+  /** All users, sorted by name. Users parsed for this call are not cached. */
   Stream<AclUser> all() {
     return entries.entrySet().stream().map(entry -> entry.getValue().build(entry.getKey()));
   }

@@ -1,6 +1,4 @@
-/**
- * Users and what they may do: rules, passwords, the file that they are kept in, what was refused.
- */
+/** Redis access control lists: users, passwords, permission rules, the ACL file and ACL LOG. */
 @NullMarked
 package io.sentinelha.resp.acl;
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A blocking client on one socket, with a time-out for every reply. */
+/** A blocking RESP client on one socket, with a timeout for every reply. */
 public final class RespClient implements AutoCloseable {
 
   private static final int CHUNK = 16 * 1024;
@@ -29,7 +29,7 @@ public final class RespClient implements AutoCloseable {
   public final int port;
   private final Socket socket;
 
-  /** Who is patient with the connection is so with replies. */
+  /** The reply timeout, raised to the connect timeout if that is longer. */
   private int callMillis = 2_000;
 
   private final InputStream in;
@@ -53,7 +53,7 @@ public final class RespClient implements AutoCloseable {
     this.in = socket.getInputStream();
   }
 
-  /** A plain connection. */
+  /** Opens a TCP connection without TLS. */
   public static Socket connect(String host, int port, int millis) throws IOException {
     Socket socket = new Socket(Proxy.NO_PROXY);
     try {
@@ -67,16 +67,16 @@ public final class RespClient implements AutoCloseable {
   }
 
   /**
-   * Connects and logs in.
+   * Connects to the loopback address and authenticates.
    *
-   * @param password of the default user; empty when none is asked
+   * @param password the default user's password; empty if none is required
    */
   public static RespClient open(int port, int connectMillis, Optional<String> password)
       throws IOException {
     return open(LOOPBACK, port, connectMillis, password);
   }
 
-  /** The same at another host than loopback. */
+  /** Connects to the given host and authenticates. */
   public static RespClient open(String host, int port, int connectMillis, Optional<String> password)
       throws IOException {
     RespClient client = new RespClient(host, port, connectMillis);
@@ -98,9 +98,9 @@ public final class RespClient implements AutoCloseable {
   }
 
   /**
-   * The next reply.
+   * Reads the next reply.
    *
-   * @throws SocketTimeoutException when none came in time; waiting may go on
+   * @throws SocketTimeoutException if none arrives in time; the call may be repeated
    */
   public RespValue receive(int millis) throws IOException {
     long end = System.nanoTime() + millis * 1_000_000L;
@@ -132,7 +132,7 @@ public final class RespClient implements AutoCloseable {
     return receive(callMillis);
   }
 
-  /** A reply that is a list or a map of strings, as a map. */
+  /** Converts a flat array of alternating keys and values to a map. */
   public static Map<String, String> toMap(RespValue value) {
     List<String> words = new ArrayList<>();
     elements(value).forEach(v -> words.add(text(v)));
@@ -160,7 +160,7 @@ public final class RespClient implements AutoCloseable {
     return value instanceof RespValue.Int number ? Long.toString(number.value()) : "";
   }
 
-  /** The lines of an INFO reply. */
+  /** Parses the fields of an INFO reply. */
   public static Map<String, String> info(RespValue value) {
     Map<String, String> map = new LinkedHashMap<>();
     for (String line : text(value).split("\r\n", -1)) {
@@ -177,7 +177,7 @@ public final class RespClient implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is of no use any more, in whatever state.
+      // The socket is unusable either way.
       assert socket.isClosed();
     }
   }

@@ -1,4 +1,4 @@
-/** A small blocking client, for the command line and for tools: it starts in milliseconds. */
+/** A small blocking RESP client that starts in milliseconds, for the command line and for tools. */
 @NullMarked
 package io.sentinelha.resp.client;
 

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** ACL: who may do what. */
+/** Implements the ACL subcommands. */
 public final class AclCommands {
 
   private static final int MOST_BITS = 4096;
@@ -28,7 +28,7 @@ public final class AclCommands {
 
   private AclCommands() {}
 
-  /** Adds them, and the directives about users. */
+  /** Registers the subcommands and the ACL directives. */
   public static Acl register(Registry registry) {
     CommandServer server = registry.server();
     AclSettings settings = new AclSettings();
@@ -52,7 +52,7 @@ public final class AclCommands {
     return acl;
   }
 
-  /** Answers when a change of users is safe. */
+  /** Replies once a change to the users has been saved. */
   private static void changed(Call call, Acl acl, Consumer<Reply> answer) {
     Acl.Keeper keeper = acl.keeper();
     if (keeper == null) {
@@ -71,7 +71,7 @@ public final class AclCommands {
     all.forEach(call.reply()::bulk);
   }
 
-  /** Texts with one character per byte. */
+  /** Writes an array of Latin-1 strings. */
   private static void latin(Reply reply, List<String> all) {
     reply.array(all.size());
     all.forEach(text -> reply.bulk(text.getBytes(ISO_8859_1)));

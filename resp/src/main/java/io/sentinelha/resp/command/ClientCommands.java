@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** CLIENT, without KILL. */
+/** Implements the CLIENT subcommands, apart from KILL and those for tracking. */
 final class ClientCommands {
 
   private static final String UNBLOCKED = "UNBLOCKED client unblocked via CLIENT UNBLOCK";
@@ -75,7 +75,7 @@ final class ClientCommands {
     call.reply().ok();
   }
 
-  /** A name for a client; refused if it would break the lines of CLIENT LIST. */
+  /** Returns a client name, or throws if it would break the format of CLIENT LIST. */
   static String checkedName(Args args, int index) {
     for (byte b : args.bytes(index)) {
       if (b < '!' || b > '~') {
@@ -141,7 +141,8 @@ final class ClientCommands {
     if (millis < 0) {
       throw CommandError.of("ERR timeout is negative");
     }
-    if (millis > Long.MAX_VALUE - call.now()) { // Redis 7.0 says OK, runs over, and does nothing.
+    // Redis 7.0 overflows here: it replies OK and does not pause.
+    if (millis > Long.MAX_VALUE - call.now()) {
       throw CommandError.of("ERR timeout is out of range");
     }
     call.server().pause().begin(call.now() + millis, everything);

@@ -7,7 +7,7 @@ import io.sentinelha.resp.server.Client;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** CLIENT KILL, in its old form with an address and its new form with filters. */
+/** Implements CLIENT KILL, in its old form with an address and its new form with filters. */
 final class ClientKill {
 
   private ClientKill() {}
@@ -85,7 +85,7 @@ final class ClientKill {
         .toList();
   }
 
-  /** The caller gets its reply before it goes. */
+  /** Disconnects the clients. The calling client receives its reply first. */
   private static void end(Call call, List<Client> which) {
     for (Client client : which) {
       if (client == call.client()) {

@@ -5,12 +5,12 @@ import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.loop.Transport;
 
-/** A line of CLIENT LIST. */
+/** Formats a client as a line of CLIENT LIST or CLIENT INFO. */
 public final class ClientLine {
 
   private ClientLine() {}
 
-  /** The line, without its end. */
+  /** Returns the line without a line break. */
   public static String of(CommandServer server, Client client) {
     long now = server.now();
     Transport transport = client.transport();
@@ -43,7 +43,7 @@ public final class ClientLine {
     Tracking tracking = Tracking.of(client);
     line.append(" redir=").append(tracking.on() ? tracking.redirect() : -1);
     line.append(" resp=").append(client.protocol());
-    if (server.commands().named("client|setinfo") != null) { // Redis 7.2 tells it.
+    if (server.commands().named("client|setinfo") != null) { // Added in Redis 7.2.
       Library library = Library.of(client);
       line.append(" lib-name=").append(library.name());
       line.append(" lib-ver=").append(library.version());

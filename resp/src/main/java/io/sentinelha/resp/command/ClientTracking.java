@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CLIENT TRACKING and what belongs to it. Everything is checked and remembered as Redis does; what
- * follows from it is left to whoever has keys.
+ * Implements CLIENT TRACKING, TRACKINGINFO, CACHING and GETREDIR. It validates and stores the
+ * options; the data server sends the invalidations.
  */
 public final class ClientTracking {
 
@@ -42,7 +42,7 @@ public final class ClientTracking {
     this.request = call.args();
   }
 
-  /** The listener is told of each client that has turned tracking on or off. */
+  /** Registers the subcommands. The listener is called after each CLIENT TRACKING. */
   public static void register(Registry registry, Consumer<Client> listener) {
     registry
         .on(
@@ -56,7 +56,7 @@ public final class ClientTracking {
         .on("client|getredir", ClientTracking::redirection);
   }
 
-  /** What CLIENT CACHING said lasts to the end of the next command that is none of CLIENT's. */
+  /** Resets CLIENT CACHING after the next command that is not a CLIENT subcommand. */
   public static void ended(Client client, @Nullable Command command) {
     Tracking tracking = client.attachment(Tracking.class);
     if (tracking != null
@@ -186,7 +186,7 @@ public final class ClientTracking {
     }
   }
 
-  /** What does not go together, among the options or with what is on already. */
+  /** Rejects options that conflict with each other or with the client's current mode. */
   private void checkConflicts() {
     Tracking before = Tracking.of(call.client());
     if (!broadcast && !prefixes.isEmpty()) {
@@ -235,8 +235,8 @@ public final class ClientTracking {
   }
 
   /**
-   * Prefixes add up while tracking is on, and are told in their own order; none at all means the
-   * one that everything begins with.
+   * The existing and new prefixes, sorted. Giving no prefix means the empty one, which matches all
+   * keys.
    */
   private List<String> allPrefixes() {
     if (!broadcast) {

@@ -5,7 +5,7 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
 import java.util.Locale;
 
-/** Kinds of clients, as CLIENT LIST and CLIENT KILL tell them apart. */
+/** The client types that CLIENT LIST and CLIENT KILL filter by. */
 enum ClientType {
   NORMAL,
   REPLICA,

@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** COMMAND: what the table knows. */
+/** Implements COMMAND and its subcommands from the command table. */
 public final class CommandCommands {
 
   private CommandCommands() {}
 
-  /** Says what those of them do that the tables of the server have. */
+  /** Registers handlers for those subcommands that the server's table declares. */
   public static void register(Registry registry) {
     registry
         .on("command", call -> infoOfAll(call))

@@ -9,7 +9,7 @@ import io.sentinelha.resp.server.spec.KeySpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands as COMMAND, COMMAND INFO and COMMAND DOCS describe them. */
+/** Writes the replies of COMMAND, COMMAND INFO and COMMAND DOCS. */
 final class CommandDescription {
 
   private CommandDescription() {}
@@ -30,7 +30,7 @@ final class CommandDescription {
     command.keys().forEach(spec -> write(spec, reply));
     List<Command> subcommands = command.subcommands();
     if (subcommands.isEmpty()) {
-      reply.set(0); // As Redis: an empty set, but a full array.
+      reply.set(0); // Redis sends a set if there are no subcommands, otherwise an array.
     } else {
       reply.array(subcommands.size());
       subcommands.forEach(sub -> info(sub, reply));

@@ -8,7 +8,7 @@ import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Identity;
 import io.sentinelha.resp.server.Registry;
 
-/** Commands about the connection. */
+/** Implements PING, AUTH, HELLO, QUIT, ECHO and the connection part of RESET. */
 public final class ConnectionCommands {
 
   private static final CommandError NO_PROTOCOL =
@@ -20,7 +20,9 @@ public final class ConnectionCommands {
 
   private ConnectionCommands() {}
 
-  /** Says what those of them do that the tables of the server have, CLIENT included. */
+  /**
+   * Registers handlers for these commands and CLIENT, as far as the server's table declares them.
+   */
   public static void register(Registry registry) {
     registry
         .offer("ping", ConnectionCommands::ping)
@@ -138,7 +140,7 @@ public final class ConnectionCommands {
     call.client().closeAfterReply();
   }
 
-  /** Makes a client what it was when it connected; the caller answers. */
+  /** Restores the state of a new connection, for RESET. The caller writes the reply. */
   public static void reset(Call call) {
     Client client = call.client();
     CommandServer server = call.server();

@@ -10,12 +10,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** The HELP subcommand of containers, made from what the table knows. */
+/** Generates the HELP subcommand of a container command from the command table. */
 public final class Help {
 
   private Help() {}
 
-  /** Answers with it. */
   public static void write(Call call, String container) {
     Command command = call.server().commands().named(container);
     List<String> lines = new ArrayList<>();
@@ -25,7 +24,7 @@ public final class Help {
       lines.add(indented(command));
     }
     List<Command> all = new ArrayList<>(command == null ? List.of() : command.subcommands());
-    all.sort(Comparator.comparing(sub -> sub.name().equals("help"))); // The last one.
+    all.sort(Comparator.comparing(sub -> sub.name().equals("help"))); // HELP comes last.
     for (Command sub : all) {
       String name = sub.name().toUpperCase(Locale.ROOT);
       lines.add((name + " " + Argument.syntax(sub.docs().arguments())).stripTrailing());
@@ -35,7 +34,7 @@ public final class Help {
     lines.forEach(line -> call.reply().simple(line));
   }
 
-  /** A subcommand got more arguments than it knows what to do with. */
+  /** The error for a subcommand with too many arguments. */
   public static CommandError wrongSubcommand(Args args, String container) {
     return CommandError.latin(
         "ERR unknown subcommand or wrong number of arguments for '"

@@ -8,12 +8,14 @@ import io.sentinelha.resp.server.Registry;
 import java.util.List;
 import java.util.Set;
 
-/** Messages on channels. */
+/**
+ * Implements the subscribe and unsubscribe commands and PUBSUB. Each server has its own PUBLISH.
+ */
 public final class PubSubCommands {
 
   private PubSubCommands() {}
 
-  /** Says what those of them do that the tables of the server have, but for publishing. */
+  /** Registers handlers for those commands that the server's table declares. */
   public static void register(Registry registry) {
     registry
         .on("subscribe", call -> subscribe(call, Kind.CHANNEL))

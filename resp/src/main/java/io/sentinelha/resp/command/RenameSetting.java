@@ -7,7 +7,7 @@ import io.sentinelha.resp.server.CommandTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The directive {@code rename-command OLD NEW}, which may stand several times. */
+/** The repeatable directive {@code rename-command OLD NEW}. */
 public final class RenameSetting extends Setting {
 
   private final CommandTable commands;
@@ -46,7 +46,7 @@ public final class RenameSetting extends Setting {
   @Override
   protected void setWords(List<String> words) {
     String line = name() + " " + words.get(0) + " " + QuotedWords.quoted(words.get(1));
-    // CONFIG REWRITE repeats in the main file what an included one or the command line says.
+    // CONFIG REWRITE copies directives from included files and the command line to the main file.
     if (lines.contains(line)) {
       return;
     }

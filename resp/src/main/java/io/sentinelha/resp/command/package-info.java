@@ -1,7 +1,4 @@
-/**
- * Commands that all servers have: connection, clients, users, channels, the table of commands. They
- * do not know what the server around them is for.
- */
+/** The commands that both daemons share: connection commands, CLIENT, ACL, COMMAND and Pub/Sub. */
 @NullMarked
 package io.sentinelha.resp.command;
 

@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One entry of the directive bind: an address or a host name, {@code *} for all IPv4 addresses,
- * {@code ::*} for all IPv6 ones. Behind a {@code -} it is ignored if the machine does not have it.
+ * One entry of the {@code bind} directive: an address, a host name, {@code *} for all IPv4
+ * addresses or {@code ::*} for all IPv6 addresses.
  *
  * @param host what to listen on; {@code 0.0.0.0} or {@code ::} for all
- * @param isOptional whether it may be missing
+ * @param isOptional whether it has the prefix {@code -}, and so is skipped if it is unavailable
  */
 record BindAddress(String host, boolean isOptional) {
 

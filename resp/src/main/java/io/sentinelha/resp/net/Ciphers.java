@@ -11,12 +11,12 @@ import java.util.Set;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Chooses among the ciphers that the Java runtime finds safe, by lists as OpenSSL reads them. As
- * there, a word that names none of them is passed over.
+ * Translates OpenSSL cipher lists into the cipher suites that the JVM enables by default. As in
+ * OpenSSL, an entry that matches no suite is ignored.
  */
 final class Ciphers {
 
-  /** The words that stand for several ciphers, and the Java names of those; both as patterns. */
+  /** Maps OpenSSL's group keywords to Java suite names. Both are regular expressions. */
   private static final Map<String, String> GROUPS =
       Map.ofEntries(
           Map.entry("ALL|DEFAULT|HIGH", ".*"),
@@ -42,7 +42,7 @@ final class Ciphers {
   private Ciphers() {}
 
   /**
-   * The Java names of those that are wanted; empty if nothing was said.
+   * Returns the Java names of the selected suites, or empty if neither list is set.
    *
    * @param list for TLS 1.2
    * @param suites for TLS 1.3

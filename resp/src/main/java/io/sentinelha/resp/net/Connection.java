@@ -28,24 +28,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection. Requests are run as they arrive, in the array that all connections of the loop
- * share; what is left of them goes in front of the next that arrive. Replies leave at the end of
- * the turn.
+ * The Netty handler of one client connection: it parses and executes requests, applies backpressure
+ * and enforces buffer limits. Requests run in a buffer that the whole event loop shares, and
+ * unprocessed bytes are prepended to the next read. Replies are flushed at the end of the loop
+ * iteration.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements Transport {
 
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
 
-  /** Who has sent much lets others have their turn after so long. */
+  /** A pipelining client yields to other clients after this long. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** Who could wait with more output does while so much is pending. */
+  /** Producers that can wait, such as replication, pause while this much output is pending. */
   private static final int CROWDED = 1 << 20;
 
-  /** A reply array that is larger is given back between two turns. */
+  /** A larger reply buffer is returned to the pool after each flush. */
   private static final int KEPT_REPLY = 4 << 10;
 
-  /** One such read per turn: with more, a client that pipelines keeps the others waiting. */
+  /** One read of this size per iteration, so that a pipelining client does not delay others. */
   private static final int READ_BYTES = 16 << 10;
 
   private static final int READS_OF_LARGE_REQUEST = 16;
@@ -63,13 +64,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   private boolean congested;
   private boolean inputEnded;
 
-  /** Its requests are being run by a task of the loop, not while sockets are handled. */
+  /** Whether requests are running in an event loop task rather than in the I/O handler. */
   private boolean isInTask;
 
-  /** It has let others have their turn and goes on by itself. */
+  /** Whether it has yielded to other clients and is scheduled to resume. */
   private boolean yielded;
 
-  /** It has left too much unread and is on its way out. */
+  /** Whether it has exceeded its output buffer limit and is being closed. */
   private boolean cutOff;
 
   private final Leftover leftover = new Leftover();
@@ -82,7 +83,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void channelActive(ChannelHandlerContext ctx) {
     server.server().updateTime();
     String refusal = server.refusal(channel);
@@ -131,18 +132,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     server.server().updateTime();
     from.sent(server.server().now());
     int before = leftover.length();
-    // Requests that wait are carried out one by one; only their buffer doubles.
+    // Queued requests run one at a time, so they need memory only for doubling their buffer.
     int atOnce = from.isHeldUp() || congested || yielded ? before / 2 : before;
     if (before > 0 && !HeapRoom.OF_PROCESS.carries(Math.max(atOnce, reader.wanted()))) {
       refuseForRoom(from);
       return;
     }
-    if (before > length) { // To move it again with every little that comes would take too long.
+    // Append, because copying a large remainder on every small read is quadratic.
+    if (before > length) {
       leftover.append(in, length, reader.wanted(), buffers());
       if (leftover.length()
           > Math.min(
               server.settings().queryBuffer.value(), Integer.MAX_VALUE - 2 * NetServer.INBOX)) {
-        channel.config().setAutoRead(false); // It ends after what the loop does now.
+        channel.config().setAutoRead(false); // The close is deferred.
         log.warn("client {} sends more than client-query-buffer-limit allows", remote());
         server.end(this);
         return;
@@ -167,7 +169,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
       return;
     }
     log.warn("client {} is cut off: {}", remote(), CommandError.TOO_MUCH_AT_ONCE.text());
-    if (from.isHeldUp()) { // An error would be taken for the reply that it waits for.
+    if (from.isHeldUp()) { // The client would mistake an error for the reply it is waiting for.
       channel.config().setAutoRead(false);
       server.end(this);
     } else {
@@ -186,7 +188,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     return server.server().clients().buffers();
   }
 
-  /** Runs requests; returns where the first stands that was not run. */
+  /** Executes requests and returns the offset of the first one not executed. */
   private int run(Client from, byte[] bytes, int start, int end) {
     int at = start;
     int lookedUpTo = start;
@@ -228,11 +230,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     if (from.reply().pending() > 0) {
       wake();
     }
-    server.endTurnSoon(); // A command that is not answered may have written something, too.
+    server.endTurnSoon(); // A command without a reply may still have written data.
     return from.isClosing() ? end : at;
   }
 
-  /** Who does not read its replies gets no more of them. */
+  /** Stops executing requests until the client has read its replies. */
   private void holdBack() {
     congested = true;
     if (!server.settings().readsAhead) {
@@ -263,7 +265,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     boolean waits = from.isBlocked() || from.isPaused();
     boolean hasMore =
         leftover.length() > 0 && (from.isHeldUp() || congested || yielded || resuming || isInTask);
-    // Requests behind one that waits do not keep it here: that wait may never end.
+    // Requests queued behind a blocked one do not keep the connection open: it may block forever.
     boolean stays = waits ? server.server().answersHalfClosed() : hasMore;
     if (!stays) {
       from.closeAfterReply();
@@ -287,7 +289,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     if (cause instanceof DecoderException && cause.getCause() != null) {
       log.info("connection of {} failed: {}", remote(), cause.getCause().toString());
@@ -297,12 +299,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     channel.close();
   }
 
-  // --- What commands see ---
+  // --- Transport ---
 
   @Override
   public void write(byte[] bytes, int from, int length) {
     if (!channel.isOpen() || cutOff) {
-      return; // One reply may be larger than the limit: what is beyond is not even collected.
+      return; // A single reply may exceed the limit; do not buffer the rest.
     }
     pending.add(channel.alloc().directBuffer(length).writeBytes(bytes, from, length));
     pendingBytes += length;
@@ -326,7 +328,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     }
   }
 
-  /** Runs what the client sent while it was held up. */
+  /** Executes the requests that arrived while the client was suspended. */
   void resumed() {
     resuming = false;
     Client from = client;
@@ -363,9 +365,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     return channel.isWritable() && pendingBytes < CROWDED;
   }
 
-  /** Sends what is pending. */
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void flush() {
     awake = false;
     Client to = client;
@@ -401,7 +402,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     pendingBytes = 0;
   }
 
-  /** Cuts off a client that leaves too much unread. */
+  /** Disconnects the client if it exceeds {@code client-output-buffer-limit}. */
   void checkLimit() {
     Client to = client;
     if (to == null || cutOff) {
@@ -430,7 +431,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
           remote(),
           bytes);
       cutOff = true;
-      to.closeAfterReply(); // What makes the reply stops.
+      to.closeAfterReply(); // Tells the running command to stop.
       dropPending();
       server.end(this);
     }
@@ -442,7 +443,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void close() {
     if (client != null) {
       client.cutOff();

@@ -23,16 +23,16 @@ import java.nio.channels.spi.SelectorProvider;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
-/** The threads that connections live on, with the best means of the machine to watch sockets. */
+/** Creates Netty event loops and channels, using epoll where it is available and NIO elsewhere. */
 public final class EventLoops {
 
-  /** Only what is used of it takes memory. */
+  /** Only the part of the stack in use takes memory. */
   private static final long SCRIPT_STACK_BYTES = 64L << 20;
 
   private EventLoops() {}
 
   /**
-   * A group of event loops. Whoever creates it shuts it down.
+   * Creates an event loop group, which the caller must shut down.
    *
    * @param threads positive
    * @param name threads are called {@code name-1-1}, {@code name-1-2} and so on
@@ -41,7 +41,7 @@ public final class EventLoops {
     return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name), io());
   }
 
-  /** One loop with a deep stack, that can hear clients in the middle of a long command. */
+  /** Creates one event loop with a large stack, which can serve clients during a long script. */
   public static IoEventLoopGroup forScripts(String name) {
     ThreadFactory threads =
         new DefaultThreadFactory(name) {
@@ -62,7 +62,6 @@ public final class EventLoops {
     return Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
-  /** Whether the group watches its sockets with Linux' epoll. */
   public static boolean usesEpoll(IoEventLoopGroup group) {
     return group.isIoType(EpollIoHandler.class);
   }

@@ -5,7 +5,8 @@ import io.netty.channel.EventLoop;
 import java.util.ArrayDeque;
 
 /**
- * Hears clients in the middle of a long command, and keeps back what must not happen until its end.
+ * Polls the sockets while a long script runs, so that other clients get replies, and postpones the
+ * events that must wait until the script ends.
  */
 public final class Interlude {
 

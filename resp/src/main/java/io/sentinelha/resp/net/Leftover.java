@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.sentinelha.resp.Buffers;
 
 /**
- * What a client has sent and the server has not run, in an array that is lent as long as it is so.
+ * A client's query buffer: bytes received but not yet executed. It holds a pooled array only while
+ * it is not empty.
  */
 final class Leftover {
 
@@ -20,7 +21,7 @@ final class Leftover {
     return to - from;
   }
 
-  /** Bytes that the array has room for beside them. */
+  /** The unused capacity in bytes. */
   int free() {
     return bytes.length - length();
   }
@@ -29,35 +30,31 @@ final class Leftover {
     return bytes;
   }
 
-  /** Where in the array it begins. */
   int from() {
     return from;
   }
 
-  /** Where in the array it ends. */
   int to() {
     return to;
   }
 
-  /**
-   * Takes over what has not been run of an array that belongs to others; nothing was left before.
-   */
+  /** Copies the unprocessed part of a shared array. This buffer must be empty. */
   void take(byte[] others, int start, int end, int room, Buffers buffers) {
     bytes = buffers.take(Math.max(end - start, room));
     System.arraycopy(others, start, bytes, 0, end - start);
     to = end - start;
   }
 
-  /** Puts it at the beginning of an array, and is empty then. */
+  /** Moves the content to the start of {@code other}. */
   void moveTo(byte[] other, Buffers buffers) {
     System.arraycopy(bytes, from, other, 0, length());
     clear(buffers);
   }
 
   /**
-   * More has come.
+   * Appends received bytes.
    *
-   * @param wanted bytes of the request that it is the beginning of, as far as that is known
+   * @param wanted the size of the incomplete request, as far as it is known
    */
   void append(ByteBuf more, int length, int wanted, Buffers buffers) {
     if (bytes.length - to < length) {
@@ -78,7 +75,7 @@ final class Leftover {
     to += length;
   }
 
-  /** It was run up to there in the array. */
+  /** Discards the bytes before {@code end}, which have been executed. */
   void ranTo(int end, Buffers buffers) {
     from = end;
     if (from >= to) { // It may have been cleared meanwhile.
@@ -86,7 +83,6 @@ final class Leftover {
     }
   }
 
-  /** Nobody is interested in it any more. */
   void clear(Buffers buffers) {
     buffers.give(bytes);
     bytes = NONE;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the sockets of one server that accept connections: all that were asked for, or none. */
+/** Binds a server's TCP listening sockets. If a required address fails, all are closed again. */
 public final class Listeners {
 
   private static final Logger log = LoggerFactory.getLogger(Listeners.class);
@@ -40,8 +40,8 @@ public final class Listeners {
   /**
    * Opens the sockets.
    *
-   * @param bind entries of the directive bind
-   * @param port 0 for one that the machine chooses, the same for all addresses
+   * @param bind the entries of the {@code bind} directive
+   * @param port 0 for an ephemeral port, the same on all addresses
    * @return at least one
    */
   public static List<Channel> open(
@@ -76,7 +76,7 @@ public final class Listeners {
         .log("not listening on optional address");
   }
 
-  /** What went wrong; null if nothing did. */
+  /** Binds the address and returns the failure, or null on success. */
   private @Nullable Throwable bind(BindAddress address) {
     InetAddress ip;
     try {
@@ -106,7 +106,7 @@ public final class Listeners {
     return reason(failure).contains("in use");
   }
 
-  /** In the words of the operating system. */
+  /** The operating system's error message. */
   static String reason(Throwable failure) {
     if (failure instanceof UnknownHostException) {
       return "unknown host";

@@ -10,12 +10,12 @@ import java.net.UnixDomainSocketAddress;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Addresses of connections in the form in which clients see them. */
+/** Formats and classifies socket addresses, as CLIENT LIST shows them. */
 public final class Names {
 
   private Names() {}
 
-  /** {@code ip:port}; of a Unix socket its path and {@code :0}, whichever end is asked for. */
+  /** Returns {@code ip:port}, or {@code path:0} for either end of a Unix socket. */
   public static String of(@Nullable SocketAddress address, @Nullable SocketAddress local) {
     if (address instanceof InetSocketAddress inet && inet.getAddress() != null) {
       String host = inet.getAddress().getHostAddress();
@@ -48,7 +48,7 @@ public final class Names {
     return channel instanceof UnixChannel unix ? unix.fd().intValue() : -1;
   }
 
-  /** Java writes IPv6 in full; everybody else leaves the longest run of zero groups out. */
+  /** Replaces the longest run of zero groups with {@code ::}, which Java does not do. */
   static String compress(String ipv6) {
     String[] groups = ipv6.split(":", -1);
     int bestStart = -1;

@@ -27,14 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listeners and the loop that owns the data. A turn of the loop: whatever has arrived is read and
- * run, then the families do what must be done before replies leave, then all replies leave.
+ * Connects a {@link CommandServer} to the network on a single event loop. Each iteration reads and
+ * executes the available requests, runs the hooks that must precede replies, and then flushes all
+ * replies.
  */
 public final class NetServer {
 
   private static final Logger log = LoggerFactory.getLogger(NetServer.class);
 
-  /** Room for what one read brings, behind what was left of the last. */
+  /** The size of the shared read buffer: one read plus the remainder of the previous one. */
   static final int INBOX = 64 << 10;
 
   private static final int CRON_MILLIS = 100;
@@ -56,9 +57,9 @@ public final class NetServer {
   private volatile boolean isClosing;
 
   /**
-   * A server on a loop.
+   * Creates the server without listening.
    *
-   * @param group of one thread, which is the one that the server belongs to
+   * @param group a group of one thread, which becomes the server's thread
    */
   public NetServer(
       IoEventLoopGroup group, CommandServer server, ServerSettings settings, LookAhead lookAhead) {
@@ -77,7 +78,7 @@ public final class NetServer {
     };
   }
 
-  /** Listens where the settings say; not on the loop. */
+  /** Opens the configured listeners. Must not be called on the event loop. */
   @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with the loop.
   public void listen() throws ListenException {
     loop.scheduleAtFixedRate(this::cron, CRON_MILLIS, CRON_MILLIS, TimeUnit.MILLISECONDS);
@@ -95,7 +96,7 @@ public final class NetServer {
     }
   }
 
-  /** Listens on a port, whatever the settings say; 0 for one that the machine chooses. */
+  /** Listens on the given port instead of the configured one; 0 picks an ephemeral port. */
   public void listen(int port) throws ListenException {
     listeners.addAll(listen(port, false));
   }
@@ -116,14 +117,14 @@ public final class NetServer {
     return Listeners.open(group, bootstrap, bind, port);
   }
 
-  /** The port of TCP; 0 if there is none. */
+  /** The plain TCP port, or 0 if there is none. */
   public int port() {
     return listeners.isEmpty()
         ? 0
         : ((InetSocketAddress) listeners.get(0).localAddress()).getPort();
   }
 
-  /** Where it listens, as clients see it. */
+  /** The listening addresses, formatted for display. */
   public List<String> addresses() {
     List<String> all = new ArrayList<>();
     for (Channel channel : listeners) {
@@ -159,7 +160,7 @@ public final class NetServer {
             });
   }
 
-  /** Sees to it that a connection whose other end is gone ends some time. */
+  /** Applies {@code tcp-keepalive}, so that dead peers are detected. */
   public void keepAlive(Channel channel) {
     int seconds = (int) Math.min(settings.keepAlive.value(), Short.MAX_VALUE);
     if (seconds == 0 || Names.isUnix(channel.localAddress())) {
@@ -167,14 +168,14 @@ public final class NetServer {
     }
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     if (EventLoops.usesEpoll(group)) {
-      // As Redis: the first probe after this time, then three in the same time again.
+      // As in Redis: the first probe after this time, then three within the same time again.
       channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, seconds);
       channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, Math.max(1, seconds / 3));
       channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, 3);
     }
   }
 
-  // --- What connections need ---
+  // --- For connections ---
 
   CommandServer server() {
     return server;
@@ -188,7 +189,7 @@ public final class NetServer {
     return lookAhead;
   }
 
-  /** An array of at least so many bytes that the whole loop shares. */
+  /** The event loop's shared read buffer, grown to at least {@code length} bytes. */
   public byte[] inbox(int length) {
     if (inbox.length < length) {
       inbox = new byte[length];
@@ -196,7 +197,7 @@ public final class NetServer {
     return inbox;
   }
 
-  /** Why a new connection is not served; null if it is. */
+  /** The error reply that rejects a new connection, or null if it is accepted. */
   @Nullable String refusal(Channel channel) {
     if (server.clients().count() >= settings.maxClients.value()) {
       server.rejected("max_clients");
@@ -228,18 +229,18 @@ public final class NetServer {
     endTurnSoon();
   }
 
-  /** As {@link #resume}, after others have been heard. */
+  /** As {@link #resume}, but after the other sockets have been polled. */
   @SuppressWarnings("FutureReturnValueIgnored") // The task ends with the loop.
   void resumeLater(Connection connection) {
     loop.schedule(connection::resume, 0, TimeUnit.NANOSECONDS);
   }
 
-  /** Closes a connection, not at once: it may be in the middle of something. */
+  /** Closes a connection in a later task, because it may be executing a command. */
   void end(Connection connection) {
     loop.execute(connection::close);
   }
 
-  /** Something was done that must not wait for long. */
+  /** Schedules the end-of-iteration hooks and the flush of replies. */
   public void endTurnSoon() {
     if (!turnEnds) {
       turnEnds = true;
@@ -263,8 +264,8 @@ public final class NetServer {
   }
 
   /**
-   * A turn without tasks and timers. The busy one's replies stay, since they may rest on its
-   * command.
+   * Runs one iteration without tasks and timers. The busy client's replies are held back, because
+   * they may depend on its unfinished command.
    */
   boolean serveOthersThan(Connection busy) {
     interlude.poll(loop);
@@ -306,14 +307,14 @@ public final class NetServer {
     }
   }
 
-  /** Gives the ports free; on the loop that happens at once. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Who must know that it is done calls close.
+  /** Closes the TCP listeners. On the event loop, this takes effect at once. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Only close() waits for completion.
   public void stopListening() {
     listeners.forEach(Channel::close);
     tlsListeners.forEach(Channel::close);
   }
 
-  /** Accepts nothing more and closes all connections, after what is pending has left. */
+  /** Closes the listeners, flushes pending replies and closes all connections. */
   public void close() {
     isClosing = true;
     listeners.forEach(channel -> channel.close().awaitUninterruptibly());

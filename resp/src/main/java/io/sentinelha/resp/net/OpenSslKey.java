@@ -23,8 +23,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the private keys that OpenSSL takes and Netty does not: PKCS #1 and SEC 1, with a
- * passphrase or without, and PKCS #8 of any algorithm. The certificate says which algorithm it is.
+ * Reads private key formats that OpenSSL accepts and Netty does not: PKCS #1 and SEC 1, encrypted
+ * or not, and PKCS #8 of any algorithm. The algorithm is taken from the certificate.
  *
  * @see "RFC 5208, 5; OpenSSL: PEM_read_bio_PrivateKey(3), PEM ENCRYPTION FORMAT"
  */
@@ -45,7 +45,7 @@ final class OpenSslKey {
 
   private OpenSslKey() {}
 
-  /** The first such key in a text; empty if there is none. */
+  /** Returns the first such key in the PEM text, if any. */
   static Optional<PrivateKey> read(String pem, PublicKey certified, @Nullable String password)
       throws GeneralSecurityException {
     Matcher block = BLOCK.matcher(pem);
@@ -90,14 +90,14 @@ final class OpenSslKey {
     return cipher.doFinal(key);
   }
 
-  /** The first element in the sequence of a public key; its length fits into one byte. */
+  /** The DER AlgorithmIdentifier of a public key. Its length fits in one byte. */
   private static byte[] algorithmOf(PublicKey key) {
     byte[] all = key.getEncoded();
     int from = 2 + ((all[1] & LONG_FORM) == 0 ? 0 : all[1] & (LONG_FORM - 1));
     return Arrays.copyOfRange(all, from, from + 2 + all[from + 1]);
   }
 
-  /** In DER. */
+  /** Encodes a DER element. */
   private static byte[] element(int tag, byte[]... parts) {
     int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
     ByteArrayOutputStream out = new ByteArrayOutputStream();

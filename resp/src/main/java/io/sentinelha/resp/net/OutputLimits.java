@@ -10,10 +10,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** client-output-buffer-limit: how much may be unread, by kind of client. */
+/** The {@code client-output-buffer-limit} directive, with one limit for each client class. */
 final class OutputLimits extends Setting {
 
-  /** Kinds of clients. */
   enum Kind {
     NORMAL,
     SLAVE,
@@ -28,10 +27,10 @@ final class OutputLimits extends Setting {
   }
 
   /**
-   * A limit.
+   * The limits of one client class; 0 disables a limit.
    *
-   * @param hard bytes at which the client is cut off; 0 = never
-   * @param soft bytes at which it is cut off if they stay for so long; 0 = never
+   * @param hard the client is disconnected at once above this many bytes
+   * @param soft the client is disconnected after {@code softSeconds} above this many bytes
    */
   record Limit(long hard, long soft, long softSeconds) {}
 
@@ -50,7 +49,7 @@ final class OutputLimits extends Setting {
 
   @Override
   public boolean takes(int words) {
-    return words == 1 || (words > 0 && words % 4 == 0); // All of them may stand in quotes.
+    return words == 1 || (words > 0 && words % 4 == 0); // The whole value may be quoted.
   }
 
   @Override

@@ -13,18 +13,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our certificate with those that lead to an authority, and its key. The Java runtime takes a key
- * that belongs to another certificate, and then every connection fails: here it is refused.
+ * This process's certificate chain and private key. A mismatched key is rejected here, because the
+ * JVM would accept it and then fail every handshake.
  */
 record OwnCertificate(PrivateKey key, List<X509Certificate> chain) {
 
-  /** A text to sign; any does. */
+  /** Arbitrary data for a test signature. */
   private static final byte[] TRIAL = {1, 2, 3};
 
   /**
-   * Reads both files, in PEM.
+   * Reads both PEM files.
    *
-   * @throws GeneralSecurityException saying what is wrong with one, or that they do not fit
+   * @throws GeneralSecurityException if a file is invalid or the key does not match
    */
   static OwnCertificate read(File certificate, File key, @Nullable String password)
       throws IOException, GeneralSecurityException {
@@ -54,7 +54,7 @@ record OwnCertificate(PrivateKey key, List<X509Certificate> chain) {
     try {
       return signature.verify(signed);
     } catch (SignatureException e) {
-      return false; // Keys of different lengths make signatures of different forms.
+      return false; // Keys of different sizes produce incompatible signatures.
     }
   }
 

@@ -18,7 +18,10 @@ import java.util.Optional;
 import javax.crypto.BadPaddingException;
 import org.jspecify.annotations.Nullable;
 
-/** Netty's readers of PEM files, which only a context may call. There is never an instance. */
+/**
+ * Reads PEM keys and certificates. It extends {@link SslContext} only to reach Netty's protected
+ * readers and is never instantiated.
+ */
 abstract class Pem extends SslContext {
 
   private Pem() {}
@@ -37,7 +40,7 @@ abstract class Pem extends SslContext {
               + file
               + " does not belong to the certificate, is damaged, or has another passphrase");
     }
-    // As in OpenSSL, a passphrase counts only for a key that asks for one.
+    // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
     return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);
   }
 

@@ -6,7 +6,9 @@ import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.Executor;
 
-/** An event loop whose tasks may look at the sockets, without running other tasks or timers. */
+/**
+ * An event loop that lets a running task poll the sockets without running other tasks or timers.
+ */
 final class PollingLoop extends SingleThreadIoEventLoop {
 
   private static final IoHandlerContext AT_ONCE =
@@ -31,7 +33,7 @@ final class PollingLoop extends SingleThreadIoEventLoop {
     super(parent, executor, io);
   }
 
-  /** Only from a task: the handling of sockets is not reentrant. */
+  /** Call only from a task, because the I/O handler is not reentrant. */
   void poll() {
     ioHandler().run(AT_ONCE);
   }

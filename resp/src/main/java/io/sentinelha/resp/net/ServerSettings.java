@@ -5,7 +5,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.resp.server.Registry;
 
-/** The directives about sockets and what clients may send and leave unread. */
+/** The directives for listeners, connection limits and client buffers. */
 public final class ServerSettings {
 
   final LongSetting port = LongSetting.of("port", 6379, 0, 65535);
@@ -27,33 +27,34 @@ public final class ServerSettings {
 
   private int mostUnread = 16 << 20;
 
-  /** Whether a client that reads no replies is still read: many send a whole pipeline first. */
+  /**
+   * Whether to keep reading from a client that does not read its replies. Many clients send a whole
+   * pipeline first.
+   */
   boolean readsAhead = true;
 
   public ServerSettings() {}
 
-  /** While more bytes than this are unread by a client, its requests are kept and not run. */
+  /** A client's requests are not executed while it has more unread reply bytes than this. */
   int mostUnread() {
     return mostUnread;
   }
 
-  /** See {@link #mostUnread()}; such a client is not read either. Before the server listens. */
+  /** Sets that limit and also stops reading from clients above it. Call before listening. */
   public void mostUnread(int bytes) {
     mostUnread = bytes;
     readsAhead = false;
   }
 
-  /** Connections that are accepted at a time. */
+  /** The value of {@code maxclients}. */
   public long mostClients() {
     return maxClients.value();
   }
 
-  /** Certificates, and who must have one. */
   public TlsSettings tls() {
     return tls;
   }
 
-  /** Declares them. */
   public void register(Registry registry) {
     tls.register(registry);
     registry.setting(port.fixed());

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the {@code tls-*} directives say, by name, and the contexts that it makes. What cannot be
- * used is an {@link IllegalArgumentException} with a sentence for the user.
+ * Builds TLS contexts from a snapshot of the {@code tls-*} directives. Unusable settings or files
+ * throw {@link IllegalArgumentException} with a message for the operator.
  */
 public final class TlsFiles {
 
@@ -49,7 +49,7 @@ public final class TlsFiles {
     return text.isEmpty() ? null : text;
   }
 
-  /** For connections that come in. */
+  /** Builds the context for incoming connections. */
   public SslContext server() {
     if (value("tls-cert-file").isEmpty() || value("tls-key-file").isEmpty()) {
       throw new IllegalArgumentException("TLS needs tls-cert-file and tls-key-file");
@@ -83,9 +83,9 @@ public final class TlsFiles {
   }
 
   /**
-   * Our certificate.
+   * Loads this process's certificate and key.
    *
-   * @param kind what the names of its directives begin with
+   * @param kind the prefix of the directives: {@code tls-} or {@code tls-client-}
    */
   private OwnCertificate own(String kind) throws IOException, GeneralSecurityException {
     return OwnCertificate.read(
@@ -94,7 +94,7 @@ public final class TlsFiles {
         password(value(kind + "key-file-pass")));
   }
 
-  /** For connections that go out; see {@link #toClient}. */
+  /** Builds the context for outgoing connections; see {@link #toClient}. */
   public SslContext client() {
     SslContextBuilder builder = SslContextBuilder.forClient();
     toClient(builder);
@@ -106,8 +106,8 @@ public final class TlsFiles {
   }
 
   /**
-   * Adds our certificate if there is one, and trust in the authorities. The name of the other end
-   * is not compared, as in Redis: it is often an address.
+   * Adds the client certificate, if any, and the trusted CAs. As in Redis, the peer's host name is
+   * not verified, because peers are often known only by IP address.
    */
   public void toClient(SslContextBuilder builder) {
     if (!hasAuthorities()) {
@@ -144,7 +144,7 @@ public final class TlsFiles {
     return Ciphers.of(value("tls-ciphers"), value("tls-ciphersuites"));
   }
 
-  /** Older versions may be named beside these, but the Java runtime does not speak them. */
+  /** The enabled protocols. Older versions may be listed as well but are ignored. */
   private List<String> protocols() {
     String wanted = value("tls-protocols").trim();
     List<String> words = wanted.isEmpty() ? PROTOCOLS : List.of(wanted.split(" +"));
@@ -185,7 +185,7 @@ public final class TlsFiles {
     return files;
   }
 
-  /** All files that are named, by their directives. */
+  /** The configured files, by directive. */
   private Map<String, Path> files() {
     Map<String, Path> files = new LinkedHashMap<>();
     values.forEach(
@@ -210,7 +210,7 @@ public final class TlsFiles {
             });
   }
 
-  /** Changes when one of the files does; cheap to ask for. */
+  /** The modification times and sizes of the files, as a cheap way to detect changes. */
   List<Long> state() {
     List<Long> state = new ArrayList<>();
     try {
@@ -221,12 +221,12 @@ public final class TlsFiles {
         state.add(Files.exists(file) ? Files.size(file) : -1);
       }
     } catch (IOException e) {
-      state.add(-1L); // Whoever reads them again hears why.
+      state.add(-1L); // The reload reports the error.
     }
     return state;
   }
 
-  /** What is the matter with the dates of our certificates and the authorities'. */
+  /** Warnings about certificates that have expired, expire soon or are not yet valid. */
   public List<String> warnings(Instant now) {
     List<String> all = new ArrayList<>();
     files()
@@ -245,7 +245,7 @@ public final class TlsFiles {
           .map(X509Certificate.class::cast)
           .toList();
     } catch (IOException | CertificateException e) {
-      return List.of(); // Making a context tells the reason.
+      return List.of(); // Building the context reports the error.
     }
   }
 

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directives about TLS, and the context they make: for new connections, also when a directive
- * or a file has changed.
+ * The {@code tls-*} directives and the TLS contexts for new connections. A context is rebuilt when
+ * a directive or a file changes.
  */
 public final class TlsSettings {
 
   private static final Logger log = LoggerFactory.getLogger(TlsSettings.class);
 
-  /** In tenths of a second: how often files are looked at, and dates. */
+  /** Intervals in ticks of 100 ms: files are checked every 10 s, and expiry dates daily. */
   private static final int LOOK = 100;
 
   private static final int WARN = 864_000;
@@ -57,7 +57,7 @@ public final class TlsSettings {
     settings.forEach(setting -> registry.setting(setting).onChange(this::changed));
     registry.beforeStart(
         () -> {
-          state = files().state(); // First: a file may be replaced while they are read.
+          state = files().state(); // Before reading, in case a file is replaced meanwhile.
           if (port.value() != 0) {
             context = files().server();
           }
@@ -66,14 +66,14 @@ public final class TlsSettings {
     registry.cron(this::look);
   }
 
-  /** What the directives name at this moment. */
+  /** A snapshot of the directives. */
   public TlsFiles files() {
     Map<String, String> values = new LinkedHashMap<>();
     settings.forEach(setting -> values.put(setting.name(), setting.get()));
     return new TlsFiles(values);
   }
 
-  /** Takes a change over if there is a context already; one that cannot be used is refused. */
+  /** Rebuilds the server context, if there is one. Throws if the new value is unusable. */
   private void changed() {
     if (context != null) {
       List<Long> now = files().state();
@@ -82,7 +82,7 @@ public final class TlsSettings {
     }
   }
 
-  /** Certificates are replaced while the server runs: new connections get the new ones. */
+  /** Reloads changed certificates for new connections, and repeats expiry warnings. */
   private void look() {
     ticks++;
     if (ticks % WARN == 0) {
@@ -108,7 +108,7 @@ public final class TlsSettings {
     files().warnings(Instant.now()).forEach(log::warn);
   }
 
-  /** For a new connection. */
+  /** The context for a new incoming connection. */
   public SslContext context() {
     SslContext current = context;
     if (current == null) {
@@ -118,11 +118,11 @@ public final class TlsSettings {
   }
 
   /**
-   * For a new outgoing connection. The context is built again only when the directives or their
-   * files change, because reconnecting to a dead node must be cheap. While the files cannot be
-   * used, perhaps because only one of two has been replaced yet, the old context stays.
+   * The context for a new outgoing connection. It is rebuilt only when the directives or their
+   * files change, because reconnecting to a dead node must be cheap. While the files are unusable,
+   * for example when only one of two has been replaced, the old context stays in use.
    *
-   * @throws IllegalArgumentException with a sentence for the user
+   * @throws IllegalArgumentException with a message for the operator
    */
   public synchronized SslContext clientContext() {
     TlsFiles files = files();

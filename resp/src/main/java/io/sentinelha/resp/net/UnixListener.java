@@ -20,12 +20,12 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Unix socket that accepts connections: a file that programs of the same machine connect to. */
+/** Listens on a Unix domain socket and manages its file. */
 public final class UnixListener {
 
   private static final Logger log = LoggerFactory.getLogger(UnixListener.class);
 
-  /** What {@code sockaddr_un} has room for, its final zero included. */
+  /** The capacity of {@code sockaddr_un}, including the terminating NUL. */
   private static final int MOST_BYTES = 108;
 
   private final Channel channel;
@@ -37,8 +37,7 @@ public final class UnixListener {
   }
 
   /**
-   * Opens the socket. One that a process left behind is replaced, as in Redis; any other file is
-   * not.
+   * Opens the socket. A stale socket file is replaced, as in Redis, but no other kind of file.
    *
    * @param mode permission bits from 0 to 0777; 0 leaves the choice to the umask
    */
@@ -80,7 +79,7 @@ public final class UnixListener {
 
   private static void removeStale(Path file) throws ListenException {
     try {
-      // A socket is neither a file nor a folder nor a link; nor is a pipe or a device.
+      // Java has no test for sockets, so check the file type bits (S_IFSOCK).
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         Object mode = Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
         if (((int) mode & 0170000) != 0140000) {
@@ -103,12 +102,12 @@ public final class UnixListener {
       if ((mode & bit) != 0) {
         all.add(permission);
       }
-      bit >>= 1; // The constants stand in the order of the bits, the highest first.
+      bit >>= 1; // The constants are declared from the highest bit down.
     }
     return all;
   }
 
-  /** Accepts nothing more and removes the file. */
+  /** Stops listening and removes the file. */
   public void close(long millis) {
     channel.close().awaitUninterruptibly(millis);
     try {

@@ -1,4 +1,4 @@
-/** Sockets of a server of the Redis protocol: listeners, connections, TLS, limits. */
+/** The network layer of a RESP server: listeners, connections, TLS and buffer limits. */
 @NullMarked
 package io.sentinelha.resp.net;
 

@@ -4,10 +4,10 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import org.jspecify.annotations.Nullable;
 
-/** Who may come in, and what they may do there. */
+/** Authenticates clients and authorizes their commands. */
 public interface Access {
 
-  /** Everybody may do everything. */
+  /** Allows everything. */
   Access OPEN =
       new Access() {
         @Override
@@ -38,7 +38,7 @@ public interface Access {
         }
       };
 
-  /** Whether a new client is let in without a word. */
+  /** Whether new clients are authenticated without AUTH. */
   boolean isOpen();
 
   /** Whether there is a user of this name. */
@@ -48,24 +48,24 @@ public interface Access {
   boolean needsPassword();
 
   /**
-   * Checks a name and a password, and lets the client in.
+   * Authenticates the client as a user.
    *
-   * @return null if it is in; else the refusal
+   * @return null on success, otherwise the error
    */
   @Nullable CommandError authenticate(Call call, String user, byte[] password);
 
   /**
    * Checks whether the client's user may run a request.
    *
-   * @param inExec whether it was allowed when it was queued
-   * @return null if so; else the refusal
+   * @param inExec whether EXEC is rechecking a queued command
+   * @return null if it is allowed, otherwise the error
    */
   @Nullable CommandError check(Client client, Command command, Args args, boolean inExec);
 
   /**
-   * The same for a command that the client's script calls.
+   * As {@link #check}, for a command called by a script.
    *
-   * @param isAttempt false if the script only asks, so that nothing is logged
+   * @param isAttempt false if the script only queries the permission, which is not logged
    */
   default @Nullable CommandError checkForScript(
       Client client, Command command, Args args, boolean isAttempt) {

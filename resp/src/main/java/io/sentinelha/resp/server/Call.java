@@ -3,7 +3,10 @@ package io.sentinelha.resp.server;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.Reply;
 
-/** One run of a command: what its handler works with. Reused; not to be kept. */
+/**
+ * The context of one command execution: the client, the command and its arguments. Instances are
+ * reused, so handlers must not keep them.
+ */
 public class Call {
 
   private final CommandServer server;
@@ -19,7 +22,7 @@ public class Call {
     this.args = args;
   }
 
-  /** It is used for another run. */
+  /** Reinitializes this instance for another command. */
   protected void begin(Client who, Command what, Args with) {
     client = who;
     command = what;
@@ -43,7 +46,7 @@ public class Call {
     return args;
   }
 
-  /** From here on these are the arguments: those with which the command is run again. */
+  /** Replaces the arguments with those to use when the command is run again. */
   protected final void args(Args other) {
     args = other;
   }
@@ -52,17 +55,17 @@ public class Call {
     return client.reply();
   }
 
-  /** Milliseconds since 1970; stands still while a command runs. */
+  /** Unix time in milliseconds, constant during a command. */
   public final long now() {
     return server.now();
   }
 
-  /** The reply follows later; the client's next requests wait for it. */
+  /** Defers the reply and blocks the client's later requests until it is sent. */
   public final Deferred defer() {
     return new Deferred(server, client, command);
   }
 
-  /** The reply follows later; the client's next requests run before, and theirs wait for it. */
+  /** Defers the reply but keeps executing later requests. Their replies are queued behind it. */
   public final OpenReply leaveOpen() {
     leftOpen = true;
     return new OpenReply(server, client, command);
@@ -73,7 +76,7 @@ public class Call {
     return leftOpen;
   }
 
-  /** Whether this run goes on with one that was blocked. */
+  /** Whether this execution resumes a blocked command. */
   protected boolean hasWaited() {
     return false;
   }

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One client: what the engine remembers of it between two requests. */
+/** The server-side state of one client: user, protocol, subscriptions, reply buffer and flags. */
 public final class Client {
 
-  /** How a client wants its replies. */
+  /** The state set by CLIENT REPLY. */
   public enum ReplyMode {
     ON,
     OFF,
@@ -27,7 +27,7 @@ public final class Client {
     SKIP
   }
 
-  /** About what the tables take for a name that is remembered, beside the name itself. */
+  /** The estimated overhead of storing a channel, key or prefix for a client. */
   private static final int ENTRY_BYTES = 256;
 
   private final long id;
@@ -81,7 +81,7 @@ public final class Client {
     return reply;
   }
 
-  /** What its kind of server remembers of it. */
+  /** The state specific to this kind of server. */
   public Session session() {
     return session;
   }
@@ -99,12 +99,11 @@ public final class Client {
     name = text;
   }
 
-  /** Whom it has authenticated as. */
   public String user() {
     return user;
   }
 
-  /** Lets it in, or out again. */
+  /** Sets the authentication state and the user. */
   public void authenticate(boolean in, String as) {
     authenticated = in;
     user = as;
@@ -133,7 +132,7 @@ public final class Client {
     reply.mute(mode == ReplyMode.OFF || mode == ReplyMode.SKIP);
   }
 
-  /** A request has had its reply, be it an error: the next one's is skipped, or is not any more. */
+  /** Advances CLIENT REPLY SKIP after a request has been answered, even with an error. */
   public void nextReply() {
     if (replyMode == ReplyMode.SKIP) {
       replyMode(ReplyMode.ON);
@@ -158,17 +157,15 @@ public final class Client {
     noEvict = on;
   }
 
-  /** Something of a family's own, one of each class. */
+  /** The state that a command module has attached under this class, or null. */
   public <T> @Nullable T attachment(Class<T> kind) {
     return kind.cast(attachments.get(kind));
   }
 
-  /** See {@link #attachment}. */
   public <T> void attach(Class<T> kind, T what) {
     attachments.put(kind, what);
   }
 
-  /** See {@link #attachment}. */
   public void detach(Class<?> kind) {
     attachments.remove(kind);
   }
@@ -186,12 +183,11 @@ public final class Client {
     }
   }
 
-  /** What stands between it and its transport; null if nothing does. */
+  /** The gate that holds back this client's replies, or null. */
   public @Nullable Outlet outlet() {
     return outlet;
   }
 
-  /** See {@link #outlet()}. */
   public void outlet(@Nullable Outlet other) {
     outlet = other;
   }
@@ -201,38 +197,36 @@ public final class Client {
     return outlet == null ? 0 : outlet.held();
   }
 
-  /** A name of that length is kept for it: a channel, a watched key, a prefix. */
+  /** Accounts for the memory of a channel, watched key or prefix stored for this client. */
   public void remembered(int length) {
     nameBytes += ENTRY_BYTES + length;
   }
 
-  /** The end of {@link #remembered}. */
+  /** Reverses {@link #remembered}. */
   public void forgotten(int length) {
     nameBytes -= ENTRY_BYTES + length;
   }
 
-  /** All that it makes the server hold. */
+  /** The estimated memory that the server uses for this client. */
   public long memoryBytes() {
     long requests = (long) transport.queryBytes() + transport.queryFree() + session.queuedBytes();
     return requests + reply.capacity() + transport.outputBytes() + nameBytes;
   }
 
-  /** What it is sent beside replies; null if nothing. */
+  /** The replication stream sent to this client, or null if it is not a replica. */
   public @Nullable Feed feed() {
     return feed;
   }
 
-  /** See {@link #feed()}. */
   public void feed(@Nullable Feed other) {
     feed = other;
   }
 
-  /** Where the stream of replication was after its last write; 0 if it has written nothing. */
+  /** The replication offset after its last write, or 0 if it has not written. */
   public long writeOffset() {
     return writeOffset;
   }
 
-  /** See {@link #writeOffset()}. */
   public void wroteUpTo(long offset) {
     writeOffset = offset;
   }
@@ -267,18 +261,18 @@ public final class Client {
     lastMillis = nowMillis;
   }
 
-  /** Something of a request has come, be it only a part. */
+  /** Records that input has arrived, even if it is only part of a request. */
   public void sent(long nowMillis) {
     lastMillis = nowMillis;
   }
 
-  /** Its connection ends when the reply has left; what it has sent beyond is not run. */
+  /** Closes the connection once pending replies are sent. Later requests are not executed. */
   public void closeAfterReply() {
     closing = true;
     transport.closeAfterReply();
   }
 
-  /** Its connection has been closed: nothing more is run for it, whatever it has sent. */
+  /** Marks the connection as closing, so that buffered requests are not executed. */
   public void cutOff() {
     closing = true;
   }
@@ -295,17 +289,16 @@ public final class Client {
     closed = true;
   }
 
-  /** Whether it waits for the reply to its last request, which has been taken. */
+  /** Whether its last request has been accepted and is still waiting for a reply. */
   public boolean isBlocked() {
     return blocked;
   }
 
-  /** See {@link #isBlocked()}. */
   public void blocked(boolean yes) {
     blocked = yes;
   }
 
-  /** Whether somebody has promised the reply to its last request. */
+  /** Whether a deferred reply is outstanding. */
   public boolean isPromisedReply() {
     return promisedReply;
   }
@@ -314,17 +307,19 @@ public final class Client {
     promisedReply = yes;
   }
 
-  /** Whether a pause keeps its request waiting. */
+  /** Whether a pause is delaying its next request. */
   public boolean isPaused() {
     return paused;
   }
 
-  /** Whether its next requests must wait: it is blocked, paused or on its way out. */
+  /**
+   * Whether its requests must wait: it is blocked, paused or closing, or its reply gate is full.
+   */
   public boolean isHeldUp() {
     return blocked || paused || closing || closed || (outlet != null && outlet.isFull());
   }
 
-  /** Whether nothing is special about it: it may send any command, and each is run as it comes. */
+  /** Whether it is authenticated, and neither a replica, a subscriber nor inside MULTI. */
   boolean isPlain() {
     return authenticated && feed == null && subscriptions() == 0 && session.queued() < 0;
   }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All clients, in the order in which they came. */
+/** The connected clients, in order of connection. */
 public final class Clients {
 
   private final CommandServer server;
@@ -25,7 +25,7 @@ public final class Clients {
     this.server = server;
   }
 
-  /** A client has connected. */
+  /** Registers a newly connected client. */
   public Client open(Transport transport) {
     Client client = new Client(++lastId, transport, server.now(), buffers);
     client.session(server.newSession());
@@ -35,7 +35,7 @@ public final class Clients {
     return client;
   }
 
-  /** One that runs commands for a user, and is no connection. */
+  /** Creates an internal client that runs commands as a user and is not in CLIENT LIST. */
   public Client unlisted(Transport transport, String user) {
     Client client = new Client(0, transport, server.now(), buffers);
     client.session(server.newSession());
@@ -43,12 +43,12 @@ public final class Clients {
     return client;
   }
 
-  /** What their requests and replies are put into. */
+  /** The buffer pool for requests and replies. */
   public Buffers buffers() {
     return buffers;
   }
 
-  /** A client is gone: nothing remembers it any more. */
+  /** Unregisters a client and releases its resources. */
   public void close(Client client) {
     if (all.remove(client.id()) == null) {
       return;
@@ -59,17 +59,17 @@ public final class Clients {
     onClose.forEach(listener -> listener.accept(client));
   }
 
-  /** Runs this whenever a client is gone. */
+  /** Adds a listener for closed clients. */
   public void onClose(Consumer<Client> listener) {
     onClose.add(listener);
   }
 
-  /** Runs this whenever a client may hold more memory than before; null for nothing. */
+  /** Sets the listener that runs when a client's memory use may have grown; null removes it. */
   public void onGrowth(@Nullable Consumer<Client> listener) {
     onGrowth = listener;
   }
 
-  /** See {@link #onGrowth}. The client may have been disconnected afterwards. */
+  /** Calls the {@link #onGrowth} listener, which may disconnect the client. */
   public void mayHaveGrown(Client client) {
     if (onGrowth != null) {
       onGrowth.accept(client);
@@ -80,12 +80,12 @@ public final class Clients {
     return Collections.unmodifiableCollection(new ArrayList<>(all.values()));
   }
 
-  /** Bytes of requests and replies that wait, but for those of replicas. */
+  /** The size of all query and output buffers, except those of replicas. */
   public long pendingBytes() {
     long bytes = 0;
     for (Client client : all.values()) {
       if (client.feed() != null) {
-        continue; // What replicas wait for must not make their master evict even more.
+        continue; // Counting replica buffers would make eviction trigger more eviction.
       }
       Transport transport = client.transport();
       bytes += transport.outputBytes() + transport.queryBytes() + transport.queryFree();
@@ -93,7 +93,7 @@ public final class Clients {
     return bytes;
   }
 
-  /** Bytes that replicas are yet to be sent. */
+  /** The bytes not yet sent to replicas. */
   public long feedBytes() {
     long bytes = 0;
     for (Client client : all.values()) {
@@ -110,7 +110,7 @@ public final class Clients {
     return all.get(id);
   }
 
-  /** Of the client that came last. */
+  /** The most recently assigned client ID. */
   public long lastId() {
     return lastId;
   }

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command: all that dispatch, access rules and COMMAND need to know of it, its handler, and how
- * often it was run. Described by one line of a table; see {@link #parse}.
+ * A command's metadata, handler and statistics. The metadata comes from one line of a command
+ * table; see {@link #parse}.
  */
 public final class Command {
 
@@ -41,7 +41,7 @@ public final class Command {
   private Command[] inOrder = {};
   private @Nullable Handler handler;
 
-  /** Given by its table. */
+  /** Assigned by {@link CommandTable}. */
   int number;
 
   final CommandStats stats = new CommandStats();
@@ -75,10 +75,10 @@ public final class Command {
   }
 
   /**
-   * Reads a line: name (of a subcommand {@code container name}), arity, flags, first and last key
-   * and step for old clients, key specifications, categories beside those that flags imply, tips,
-   * group, version, complexity, summary, and perhaps more (see {@link Docs#of}); parted by {@code
-   * |}, several of a kind by blanks, specifications by {@code ;}.
+   * Parses a line of a command table. The columns, separated by {@code |}, are: name ({@code
+   * container name} for a subcommand), arity, flags, legacy first key, last key and step, key
+   * specifications, ACL categories not implied by flags, tips, and those of {@link Docs#of}. Key
+   * specifications are separated by {@code ;}, and other lists by spaces.
    */
   static Command parse(String line) {
     String[] columns = line.split("\\|", -1);
@@ -95,7 +95,7 @@ public final class Command {
     return into;
   }
 
-  /** What flags imply. A script that may only read is no reading command. */
+  /** The ACL categories that the flags imply. A read-only script is not in {@code @read}. */
   private Set<AclCategory> implied(boolean script) {
     Set<AclCategory> all = EnumSet.noneOf(AclCategory.class);
     all.add(has(CommandFlag.FAST) ? AclCategory.FAST : AclCategory.SLOW);
@@ -118,17 +118,16 @@ public final class Command {
     return all;
   }
 
-  /** In lower case; of a subcommand its own part only. */
+  /** The lowercase name, without the container for a subcommand. */
   public String name() {
     return name;
   }
 
-  /** In lower case; of a subcommand {@code container|name}. */
+  /** The lowercase name; {@code container|name} for a subcommand. */
   public String fullName() {
     return fullName;
   }
 
-  /** Whether it is a part of a container. */
   public boolean isSubcommand() {
     return container != null;
   }
@@ -137,7 +136,9 @@ public final class Command {
     return container;
   }
 
-  /** How many arguments, the name included: so many if positive, at least {@code -arity} if not. */
+  /**
+   * The argument count including the name: exact if positive, otherwise at least {@code -arity}.
+   */
   public int arity() {
     return arity;
   }
@@ -194,7 +195,7 @@ public final class Command {
 
   public @Nullable Command subcommand(Args args) {
     if (args.count() > 1) {
-      for (Command sub : inOrder) { // The length alone tells most of them apart.
+      for (Command sub : inOrder) { // A linear search is fast: most names differ in length.
         if (args.is(1, sub.name)) {
           return sub;
         }
@@ -230,7 +231,7 @@ public final class Command {
     return fullName();
   }
 
-  /** Counts the commands and subcommands of a table from 0 on. */
+  /** The zero-based index among all commands and subcommands of the table. */
   public int number() {
     return number;
   }

@@ -2,15 +2,15 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 
-/** Told of every command that was run: monitor, slow log, latency. Must be quick. */
+/** Observes every executed command, for MONITOR and metrics. Implementations must be fast. */
 public interface CommandObserver {
 
-  /** It is about to run. */
+  /** Called before the handler runs. */
   default void begins(Client client, Command command, Args args) {}
 
-  /** It was answered; that may be later than its end. */
+  /** Called when the reply is written, which is after {@link #ended} for a deferred reply. */
   default void answered(Command command, long nanos, boolean failed) {}
 
-  /** It has run. */
+  /** Called after the handler returns. */
   default void ended(Client client, Command command, Args args, long nanos) {}
 }

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all servers of the Redis protocol have: clients, commands, settings, users, channels. One
- * thread calls it. Each kind of server extends it by what its commands need.
+ * The base class of both daemons' RESP servers. It holds the clients, command table, settings,
+ * access control and Pub/Sub state, and is confined to one thread.
  */
 public abstract class CommandServer {
 
@@ -59,12 +59,12 @@ public abstract class CommandServer {
     this.guards = new Guards(this);
   }
 
-  /** Where families say what they bring. */
+  /** The registry through which command modules add commands, settings and hooks. */
   protected final Registry registry() {
     return new Registry(this);
   }
 
-  /** To be called when all families have said what they bring. */
+  /** Verifies that every command has a handler. Call after all modules have registered. */
   protected final void complete() {
     List<String> missing = commands.withoutHandler();
     if (!missing.isEmpty()) {
@@ -73,49 +73,48 @@ public abstract class CommandServer {
   }
 
   /**
-   * Lets the families begin, once the settings have been read.
+   * Runs the modules' startup hooks, after the settings have been read.
    *
-   * @throws IllegalArgumentException with a sentence for the user if one cannot with these settings
+   * @throws IllegalArgumentException with a message for the operator if the settings are unusable
    */
   public void open() {
     hooks.beforeStart();
   }
 
-  // --- What a kind of server decides ---
+  // --- Extension points ---
 
-  /** What HELLO tells. */
+  /** The server properties that HELLO reports. */
   public abstract Identity identity();
 
-  /** Takes requests. */
   public abstract Dispatcher dispatcher();
 
-  /** What is remembered of a new client. */
+  /** Creates the server-specific state of a new client. */
   protected Session newSession() {
     return Session.NONE;
   }
 
-  /** Whether the commands of a transaction are being run. */
+  /** Whether EXEC is running. */
   public boolean isInTransaction() {
     return false;
   }
 
   /**
-   * Ends a wait from outside: CLIENT UNBLOCK.
+   * Unblocks a client, for CLIENT UNBLOCK.
    *
-   * @param error told to the client; null for what it would get when the time is over
+   * @param error the error reply, or null to reply as on a timeout
    * @return whether it was blocked
    */
   public boolean unblock(Client client, @Nullable String error) {
     return false;
   }
 
-  /** Whether a client that waits is answered even if it will send nothing more. */
+  /** Whether a blocked client still gets its reply after it has half-closed the connection. */
   public boolean answersHalfClosed() {
     return true;
   }
 
   /**
-   * A connection was not accepted.
+   * Counts a rejected connection.
    *
    * @param reason {@code max_clients} or {@code protected_mode}
    */
@@ -123,7 +122,7 @@ public abstract class CommandServer {
     stats.rejectedConnections++;
   }
 
-  // --- Its parts ---
+  // --- Components ---
 
   public final Clock clock() {
     return clock;
@@ -137,7 +136,7 @@ public abstract class CommandServer {
     return scheduler;
   }
 
-  /** 40 hex digits, other ones at every start. */
+  /** 40 hex digits, chosen at random on every start. */
   public final String runId() {
     return runId;
   }
@@ -154,7 +153,7 @@ public abstract class CommandServer {
     return stats;
   }
 
-  /** Starts counting all over, of commands, too. */
+  /** Resets the server and command statistics. */
   public final void resetStats() {
     stats.reset();
     for (Command command : commands.all()) {
@@ -187,7 +186,6 @@ public abstract class CommandServer {
     return configFile;
   }
 
-  /** See {@link #configFile()}. */
   public final void configFile(ConfigStore other) {
     configFile = other;
   }
@@ -196,22 +194,20 @@ public abstract class CommandServer {
     return access;
   }
 
-  /** Replaces who decides who may come in. */
   public final void access(Access other) {
     access = other;
   }
 
-  /** Whether requests have to be shown to {@link #access()}: not if everybody may do everything. */
+  /** Enables ACL checks. They are skipped while all users are unrestricted. */
   public final void restricted(boolean yes) {
     guards.restricted(yes);
   }
 
-  /** Where clients reach it; 0 if it does not listen on TCP. */
+  /** The TCP port, or 0 if the server does not listen on TCP. */
   public final int port() {
     return port;
   }
 
-  /** See {@link #port()}. */
   public final void port(int number) {
     port = number;
   }
@@ -220,7 +216,7 @@ public abstract class CommandServer {
     return startedMillis;
   }
 
-  /** An id for histories and runs: 40 hex digits. */
+  /** Generates a run ID or replication ID of 40 hex digits. */
   public final String newId() {
     StringBuilder id = new StringBuilder(HEX_ID);
     for (int i = 0; i < HEX_ID; i++) {
@@ -231,17 +227,17 @@ public abstract class CommandServer {
 
   // --- Time ---
 
-  /** Milliseconds since 1970; stands still while a command runs. */
+  /** The cached Unix time in milliseconds, constant during a command. */
   public final long now() {
     return now;
   }
 
-  /** The same moment on a clock that only goes forward. */
+  /** The cached monotonic time. */
   public final long nanos() {
     return nowNanos;
   }
 
-  /** Looks at the clock. */
+  /** Refreshes the cached times. */
   public final void updateTime() {
     if (!isTimeHeld) {
       now = clock.millis();
@@ -250,7 +246,7 @@ public abstract class CommandServer {
   }
 
   /**
-   * Stops the time of day for a command that runs others, whose durations then count as its own.
+   * Freezes wall-clock time while a command runs nested commands, whose durations count as its own.
    */
   public final void holdTime(boolean on) {
     isTimeHeld = on;
@@ -261,13 +257,13 @@ public abstract class CommandServer {
     }
   }
 
-  /** What the checks of one place say to a command; null if it may pass. */
+  /** Runs the guards of one stage. Returns the first error, or null. */
   public final @Nullable CommandError refusal(
       Guard.Place place, Client client, Command command, Args args) {
     return guards().check(place, client, command, args);
   }
 
-  /** Looks at the clock after a command; returns how long that took. */
+  /** Refreshes the cached times after a command and returns its duration in nanoseconds. */
   final long elapsed() {
     long nanos = clock.nanos();
     long took = nanos - nowNanos;
@@ -278,20 +274,20 @@ public abstract class CommandServer {
     return took;
   }
 
-  // --- The turn ---
+  // --- Event loop ---
 
-  /** Ten times a second. */
+  /** Called every 100 ms. */
   public void cron() {
     updateTime();
     runCron();
   }
 
-  /** What the families have registered to be run ten times a second. */
+  /** Runs the modules' periodic hooks. */
   protected final void runCron() {
     hooks.cron();
   }
 
-  /** After the commands of a turn of the loop, before any of their replies leaves. */
+  /** Called after the commands of an event loop iteration, before their replies are sent. */
   public final void endTurn() {
     hooks.endOfTurn();
   }

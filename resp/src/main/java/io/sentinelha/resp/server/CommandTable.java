@@ -19,12 +19,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All commands, found by name in any case without making a string of it. */
+/** The commands of a server, with case-insensitive lookup that does not allocate. */
 public final class CommandTable {
 
   private final Map<String, Command> byName = new TreeMap<>();
 
-  /** Under which name a command is called, if not under its own; empty if it cannot be called. */
+  /** The names given by {@code rename-command}. An empty name disables the command. */
   private final Map<Command, String> renamed = new HashMap<>();
 
   private Command[] index = new Command[0];
@@ -35,7 +35,7 @@ public final class CommandTable {
 
   CommandTable() {}
 
-  /** A table that is only looked at: nothing says what its commands do. */
+  /** Loads a table without handlers, for metadata only. */
   public static CommandTable of(Class<?> beside, String resource) {
     CommandTable table = new CommandTable();
     table.read(beside, resource);
@@ -77,10 +77,10 @@ public final class CommandTable {
   }
 
   /**
-   * Lets a command be called by another name only.
+   * Applies {@code rename-command}.
    *
-   * @param newName empty if it shall not be called at all
-   * @throws IllegalArgumentException with a sentence for the user
+   * @param newName empty to disable the command
+   * @throws IllegalArgumentException with a message for the operator
    */
   public void rename(String oldName, String newName) {
     String old = oldName.toLowerCase(Locale.ROOT);
@@ -105,7 +105,7 @@ public final class CommandTable {
     return renamed.getOrDefault(command, command.name());
   }
 
-  /** A command by its name, or a subcommand by {@code container|name}; in any case. */
+  /** Finds a command by its original name or {@code container|name}, ignoring case. */
   public @Nullable Command named(String fullName) {
     String lower = fullName.toLowerCase(Locale.ROOT);
     int bar = lower.indexOf('|');
@@ -116,7 +116,7 @@ public final class CommandTable {
     return parent == null ? null : parent.subcommand(lower.substring(bar + 1));
   }
 
-  /** As {@link #named}, by what clients call it; null for one that they cannot call. */
+  /** As {@link #named}, but by the name after renaming. Returns null for a disabled command. */
   public @Nullable Command called(String fullName) {
     String[] parts = fullName.toLowerCase(Locale.ROOT).split("\\|", 2);
     Command top = renamedTo(parts[0]).orElse(byName.get(parts[0]));
@@ -126,7 +126,7 @@ public final class CommandTable {
     return parts.length == 1 ? top : top.subcommand(parts[1]);
   }
 
-  /** Those of {@link #all} that clients can call. */
+  /** The top-level commands that are not disabled. */
   public List<Command> callable() {
     return byName.values().stream().filter(each -> !calledName(each).isEmpty()).toList();
   }
@@ -138,7 +138,7 @@ public final class CommandTable {
         .findAny();
   }
 
-  /** Of commands and subcommands. */
+  /** The number of commands and subcommands. */
   public int count() {
     return count;
   }
@@ -148,12 +148,12 @@ public final class CommandTable {
     return Collections.unmodifiableList(byCategory.getOrDefault(category, List.of()));
   }
 
-  /** Without subcommands, by name. */
+  /** The top-level commands, sorted by name. */
   public List<Command> all() {
     return List.copyOf(byName.values());
   }
 
-  /** The command of a request without regard to subcommands. */
+  /** Finds the top-level command of a request. */
   public @Nullable Command find(Args args) {
     if (index.length == 0) {
       build();
@@ -170,15 +170,15 @@ public final class CommandTable {
   }
 
   /**
-   * As {@link #find}, of a request that a server has written: it may have the command's own name,
-   * whatever clients call it, since a server writes some requests itself.
+   * As {@link #find}, for a replicated or logged request. It also accepts the original name of a
+   * renamed command, because a server generates some requests itself.
    */
   public @Nullable Command findWritten(Args args) {
     Command command = find(args);
     return command != null ? command : byName.get(args.text(0).toLowerCase(Locale.ROOT));
   }
 
-  /** The command or subcommand that a request means, in whatever form; null if there is none. */
+  /** Finds the command or subcommand of a request, without checking the arity. */
   public @Nullable Command of(Args request) {
     Command command = find(request);
     if (command == null || !command.isContainer() || request.count() < 2) {
@@ -229,7 +229,7 @@ public final class CommandTable {
     return true;
   }
 
-  /** Those that have a line in a table and no code. */
+  /** The names of declared commands that have no handler. */
   List<String> withoutHandler() {
     List<String> missing = new ArrayList<>();
     for (Command command : byName.values()) {

@@ -3,7 +3,7 @@ package io.sentinelha.resp.server;
 import io.sentinelha.resp.Reply;
 import java.util.function.Consumer;
 
-/** A reply that is given later, from any thread. Until then the client's next requests wait. */
+/** A reply that is completed later, from any thread. The client is blocked until then. */
 public final class Deferred {
 
   private final CommandServer server;
@@ -21,9 +21,9 @@ public final class Deferred {
   }
 
   /**
-   * Gives the reply; to be called once.
+   * Completes the reply. Call it once.
    *
-   * @param writer writes it, on the server's thread; not called if the client has gone
+   * @param writer runs on the server's thread, unless the client has disconnected
    */
   public void complete(Consumer<Reply> writer) {
     server.scheduler().after(0, () -> write(writer));

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes requests: finds the command, checks whether it may run, and runs it. */
+/**
+ * Executes requests: looks up the command, runs the guards and the handler, and records statistics.
+ */
 public class Dispatcher {
 
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
@@ -22,12 +24,12 @@ public class Dispatcher {
 
   private final CommandServer server;
 
-  /** Replaced, not changed: somebody may be walking through it. */
+  /** Copied on write, because an observer may be added or removed during iteration. */
   private CommandObserver[] observers = {};
 
   private final List<SlowObserver> slowObservers = new ArrayList<>();
 
-  /** A command that takes longer concerns one of them. */
+  /** The lowest threshold of the slow-command observers. */
   private long slowNanos = Long.MAX_VALUE;
 
   private boolean tracksLatency;
@@ -38,30 +40,27 @@ public class Dispatcher {
     this.lastHttpNanos = server.clock().nanos() - HTTP_WARNING_NANOS;
   }
 
-  /** Adds somebody who is told of every command. */
   public final void observe(CommandObserver observer) {
     observers = Arrays.copyOf(observers, observers.length + 1);
     observers[observers.length - 1] = observer;
   }
 
-  /** See {@link #observe}. */
   public final void ignore(CommandObserver observer) {
     observers = Arrays.stream(observers).filter(o -> o != observer).toArray(CommandObserver[]::new);
   }
 
-  /** Adds somebody who is told of commands that take long. */
   public final void add(SlowObserver observer) {
     slowObservers.add(observer);
     thresholdsChanged();
   }
 
-  /** What is slow has changed. */
+  /** Call when an observer's threshold has changed. */
   public final void thresholdsChanged() {
     slowNanos =
         slowObservers.stream().mapToLong(SlowObserver::thresholdNanos).min().orElse(Long.MAX_VALUE);
   }
 
-  /** Whether it is noted how long each command takes. */
+  /** Enables the per-command latency histograms. */
   public final void tracksLatency(boolean yes) {
     tracksLatency = yes;
   }
@@ -77,7 +76,7 @@ public class Dispatcher {
   /**
    * Runs or queues one request.
    *
-   * @return false if it must wait, as during a pause: nothing was done then
+   * @return false if the request must be retried later, for example after a pause
    */
   public final boolean execute(Client client, Args args) {
     boolean looked = process(client, args);
@@ -127,15 +126,16 @@ public class Dispatcher {
     return true;
   }
 
-  /** Whether other clients may have to be heard while this request runs. */
+  /** Whether the command may run so long that other clients must be served meanwhile. */
   protected boolean mayTakeLong(Client client, Command command) {
     return false;
   }
 
-  /** A browser that was sent here by a page of others must not run what the page wants. */
+  /** Closes a connection that sends HTTP, to stop cross-protocol attacks through a browser. */
   private void endHttp(Client client) {
     long now = server.clock().nanos();
-    if (now - lastHttpNanos >= HTTP_WARNING_NANOS) { // As Redis: it could fill the disk.
+    // Rate-limited as in Redis, or it could fill the disk.
+    if (now - lastHttpNanos >= HTTP_WARNING_NANOS) {
       lastHttpNanos = now;
       log.warn(
           "HTTP on the port of Redis from {}: connection closed; possibly a cross-protocol attack",
@@ -144,17 +144,16 @@ public class Dispatcher {
     client.transport().close();
   }
 
-  /** Whether a request may send replicas anything, and so waits while writes are paused. */
+  /** Whether a request may be replicated, and so must wait while writes are paused. */
   protected boolean mayWrite(Client client, Command command, Args args) {
     return command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE);
   }
 
-  /** Runs a request that may run, or keeps it for later. */
+  /** Runs a request that has passed all checks. Subclasses may queue it instead. */
   protected void accept(Client client, Command command, Args args) {
     run(new Call(server, client, command, args), client, command, args);
   }
 
-  /** Runs a command. */
   protected void run(Call running, Client client, Command command, Args args) {
     Reply reply = client.reply();
     long errors = reply.errors();
@@ -172,13 +171,13 @@ public class Dispatcher {
       log.error("command {} failed", command, new Redacted(e));
       reply.error("ERR internal error");
       server.stats().unexpectedErrors++;
-      client.promisedReply(false); // Who should have kept the promise may not know of it.
+      client.promisedReply(false); // The deferred reply may never be completed.
       client.closeAfterReply();
     }
     hasRun(running, args);
     long nanos = server.elapsed();
     boolean failed = reply.errors() != errors;
-    boolean isOwnError = server.stats().errors == counted; // Else a command inside has counted it.
+    boolean isOwnError = server.stats().errors == counted; // A nested command counts its own.
     if (failed && isOwnError) {
       server.stats().error(reply.lastError());
     }
@@ -205,9 +204,9 @@ public class Dispatcher {
   }
 
   /**
-   * A command was answered later.
+   * Records the completion of a deferred reply.
    *
-   * @param errors how many errors the reply had before
+   * @param errors the reply's error count before it was written
    */
   final void answered(Command command, long begunNanos, Reply reply, long errors) {
     boolean failed = reply.errors() != errors;
@@ -220,7 +219,7 @@ public class Dispatcher {
     }
   }
 
-  /** A handler has done its work: what follows from it belongs to the command, too. */
+  /** Called after the handler, for follow-up work that counts toward the command's duration. */
   protected void hasRun(Call call, Args args) {}
 
   protected final void refuse(Client client, @Nullable Command command, CommandError refusal) {
@@ -233,7 +232,7 @@ public class Dispatcher {
     server.stats().error(told.bytes());
   }
 
-  /** A request is refused; returns what the client is told. */
+  /** Called when a request is rejected. Returns the error to send. */
   protected CommandError refused(Client client, @Nullable Command command, CommandError refusal) {
     return refusal;
   }

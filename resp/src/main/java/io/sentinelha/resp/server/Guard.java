@@ -4,13 +4,11 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import org.jspecify.annotations.Nullable;
 
-/** A check before a command is run or queued. */
+/** A check that can reject a command before it is run or queued. */
 @FunctionalInterface
 public interface Guard {
 
-  /**
-   * Where a check stands in the order that Redis keeps: the first refusal is the one that is told.
-   */
+  /** The stages of checks, in Redis's order. The client receives the first error. */
   enum Place {
     AUTHENTICATION(true),
     TRANSACTION(true),
@@ -37,10 +35,12 @@ public interface Guard {
     }
   }
 
-  /** A refusal; null to let the command pass. Must be quick: it runs for every command. */
+  /**
+   * Returns an error, or null to let the command pass. It runs for every command and must be fast.
+   */
   @Nullable CommandError check(Client client, Command command, Args args);
 
-  /** A check that is left out as long as it would let everything pass anyway. Off at first. */
+  /** Enables a guard only while it could reject something. It is initially off. */
   final class Switch {
 
     private final Runnable onChange;
@@ -54,7 +54,6 @@ public interface Guard {
       return on;
     }
 
-    /** Whether the check may have something to say from here on. */
     public void set(boolean yes) {
       if (on != yes) {
         on = yes;

@@ -10,14 +10,16 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** All checks before a command, of which hardly one has anything to say about most commands. */
+/**
+ * The ordered chain of {@link Guard}s that runs before every command. Disabled guards cost nothing.
+ */
 final class Guards {
 
   private static final CommandError NOAUTH = CommandError.of("NOAUTH Authentication required.");
   private static final CommandError NOT_IN_MULTI =
       CommandError.of("ERR Command not allowed inside a transaction");
 
-  /** What a client that is subscribed may do in RESP2. */
+  /** The commands allowed to a subscribed RESP2 client. */
   private static final Set<String> WHILE_SUBSCRIBED =
       Set.of(
           "ping",
@@ -35,10 +37,10 @@ final class Guards {
   private final CommandServer server;
   private final List<Placed> placed = new ArrayList<>();
 
-  /** Those that are on. */
+  /** The enabled guards. */
   private Guard[] all = {};
 
-  /** Those of them that are not about the client. */
+  /** The enabled guards that also apply to {@linkplain Client#isPlain plain} clients. */
   private Guard[] aboutServer = {};
 
   private final Guard.Switch access;
@@ -74,12 +76,12 @@ final class Guards {
         .toArray(Guard[]::new);
   }
 
-  /** Whether there is a user who may not do everything. */
+  /** Enables the ACL guard, which is needed only if some user is restricted. */
   void restricted(boolean yes) {
     access.set(yes);
   }
 
-  /** The first refusal; null if the command may pass. */
+  /** Returns the first error, or null if the command may run. */
   @Nullable CommandError check(Client client, Command command, Args args) {
     Guard[] asked = client.isPlain() ? aboutServer : all;
     for (Guard guard : asked) {
@@ -91,7 +93,7 @@ final class Guards {
     return null;
   }
 
-  /** The same, by the checks of one place. */
+  /** Runs only the guards of one stage. */
   @Nullable CommandError check(Guard.Place place, Client client, Command command, Args args) {
     for (Placed each : placed) {
       CommandError refusal =

@@ -1,6 +1,6 @@
 package io.sentinelha.resp.server;
 
-/** What a command does. */
+/** The implementation of a command. */
 @FunctionalInterface
 public interface Handler {
 

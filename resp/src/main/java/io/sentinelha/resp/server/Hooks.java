@@ -3,7 +3,10 @@ package io.sentinelha.resp.server;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What families have registered for certain moments, run in the order of registration. */
+/**
+ * The startup, periodic and end-of-iteration callbacks of command modules, run in registration
+ * order.
+ */
 final class Hooks {
 
   private final List<Runnable> beforeStart = new ArrayList<>();
@@ -31,7 +34,7 @@ final class Hooks {
   }
 
   void endOfTurn() {
-    for (int i = 0; i < endOfTurn.size(); i++) { // Many times a second: without an iterator.
+    for (int i = 0; i < endOfTurn.size(); i++) { // Hot path: avoid an iterator.
       endOfTurn.get(i).run();
     }
   }

@@ -3,9 +3,9 @@ package io.sentinelha.resp.server;
 import java.util.Optional;
 
 /**
- * What a server says of itself to HELLO.
+ * The server properties that HELLO reports.
  *
- * @param version of Redis whose replies these are
+ * @param version the Redis version that the server is compatible with
  * @param mode {@code standalone} or {@code sentinel}
  * @param role {@code master} or {@code replica}; empty if it has none
  */

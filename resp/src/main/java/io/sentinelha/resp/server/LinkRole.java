@@ -1,17 +1,17 @@
 package io.sentinelha.resp.server;
 
-/** An attachment of clients that are no ordinary ones, but links between servers and files. */
+/** Marks a client as a replication link or as the replay of an append-only file. */
 public enum LinkRole {
-  /** It gets our stream. */
+  /** A replica of this server. */
   REPLICA,
-  /** We get its stream. */
+  /** This server's master. */
   MASTER,
-  /** A file of commands is replayed through it. */
+  /** The internal client that replays an append-only file. */
   FILE;
 
   /**
-   * Whether a client repeats what a server has done before: limits and rights held then, and are
-   * not asked about again.
+   * Whether the client replays commands that were already accepted once, so that limits and ACL
+   * rules are not checked again.
    */
   public static boolean repeats(Client client) {
     LinkRole role = client.attachment(LinkRole.class);

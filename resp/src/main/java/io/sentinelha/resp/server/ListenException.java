@@ -10,18 +10,16 @@ public final class ListenException extends IOException {
   @Serial private static final long serialVersionUID = 1L;
 
   /**
+   * Creates the exception for a TCP address.
+   *
    * @param host as configured
-   * @param reason why not, in the words of the operating system
+   * @param reason the operating system's error message
    */
   public ListenException(String host, int port, String reason, @Nullable Throwable cause) {
     super("cannot listen on " + host + " port " + port + ": " + reason, cause);
   }
 
-  /**
-   * For a Unix socket.
-   *
-   * @param reason as above
-   */
+  /** Creates the exception for a Unix socket. */
   public ListenException(Path file, String reason, @Nullable Throwable cause) {
     super("cannot listen on Unix socket " + file + ": " + reason, cause);
   }

@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.util.function.Consumer;
 
 /**
- * A reply that is given later, from any thread, while the client's next requests run already. What
- * they are answered waits for it, so that replies keep the order of their requests.
+ * A reply that is completed later, from any thread, while the client's later requests keep running.
+ * Their replies are queued behind it to preserve the order.
  */
 public final class OpenReply {
 
@@ -32,9 +32,9 @@ public final class OpenReply {
   }
 
   /**
-   * Gives the reply; to be called once.
+   * Completes the reply. Call it once.
    *
-   * @param writer writes it, on the server's thread; not called if the client has gone
+   * @param writer runs on the server's thread, unless the client has disconnected
    */
   public void complete(Consumer<Reply> writer) {
     server.scheduler().after(0, () -> write(writer));

@@ -4,7 +4,7 @@ import io.sentinelha.resp.server.loop.Scheduler;
 import java.util.HashSet;
 import java.util.Set;
 
-/** CLIENT PAUSE: commands wait, so that nothing changes under whoever watches the offsets. */
+/** Suspends writes or all commands, for CLIENT PAUSE, role changes and shutdown. */
 public final class Pause {
 
   private final CommandServer server;
@@ -18,7 +18,7 @@ public final class Pause {
   }
 
   /**
-   * Pauses, or prolongs a pause; the stricter kind and the later end win.
+   * Starts or extends a pause. The stricter mode and the later deadline win.
    *
    * @param everything whether reads wait too
    */
@@ -29,7 +29,7 @@ public final class Pause {
     timer = server.scheduler().after(Math.max(0, until - server.now()), this::end);
   }
 
-  /** Ends the pause, but for who holds writes. */
+  /** Ends CLIENT PAUSE. Writes stay paused if {@link #hold} is in effect. */
   public void end() {
     timer.cancel();
     timer = () -> {};
@@ -38,19 +38,18 @@ public final class Pause {
     server.resumePaused();
   }
 
-  /** Writes wait until {@link #release}, whatever clients say: a change of roles, the end. */
+  /** Pauses writes until {@link #release}, regardless of CLIENT UNPAUSE. */
   public void hold(Object holder) {
     holders.add(holder);
   }
 
-  /** See {@link #hold}. */
   public void release(Object holder) {
     if (holders.remove(holder)) {
       server.resumePaused();
     }
   }
 
-  /** Whether a client has ordered it. */
+  /** Whether CLIENT PAUSE is in effect. */
   public boolean isOrdered() {
     return until > 0;
   }

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Who listens to which channel, and delivery. */
+/** Tracks Pub/Sub subscriptions and delivers messages. */
 public final class PubSub {
 
-  /** The three kinds of subscription, with the words of their messages. */
+  /** The kinds of subscription, with the message types that confirm them. */
   public enum Kind {
     CHANNEL("subscribe", "unsubscribe"),
     PATTERN("psubscribe", "punsubscribe"),
@@ -38,7 +38,7 @@ public final class PubSub {
       };
     }
 
-    /** The count that a confirmation tells. */
+    /** The subscription count reported in a confirmation. */
     int count(Client client) {
       return this == SHARD
           ? client.shardChannels.size()
@@ -59,7 +59,7 @@ public final class PubSub {
 
   PubSub() {}
 
-  /** Subscribes a client and tells it so. */
+  /** Subscribes a client and sends the confirmation. */
   public void subscribe(Client client, Kind kind, Bytes name) {
     if (kind.of(client).add(name)) {
       clients(kind, name).add(client);
@@ -79,13 +79,13 @@ public final class PubSub {
     };
   }
 
-  /** Ends a subscription, if there is one, and tells the client so in any case. */
+  /** Removes a subscription, if it exists, and always sends a confirmation. */
   public void unsubscribe(Client client, Kind kind, Bytes name) {
     forget(client, kind, name);
     confirm(client, kind.unsubscribed, kind, name.toArray());
   }
 
-  /** Ends all subscriptions of a kind, and says so at least once. */
+  /** Removes all subscriptions of a kind and sends at least one confirmation. */
   public void unsubscribeAll(Client client, Kind kind) {
     List<Bytes> all = List.copyOf(kind.of(client));
     all.forEach(name -> unsubscribe(client, kind, name));
@@ -94,7 +94,7 @@ public final class PubSub {
     }
   }
 
-  /** Ends all subscriptions without a word. */
+  /** Removes all subscriptions without confirmations. */
   public void forget(Client client) {
     for (Kind kind : Kind.values()) {
       List.copyOf(kind.of(client)).forEach(name -> forget(client, kind, name));
@@ -121,7 +121,7 @@ public final class PubSub {
     push(client, to -> to.push(3).bulk(word).bulk(name).integer(kind.count(client)));
   }
 
-  /** Who wants no replies gets what it has subscribed to all the same. */
+  /** Writes a push message, even under CLIENT REPLY OFF. */
   private static void push(Client client, Consumer<Reply> message) {
     Reply reply = client.reply();
     boolean muted = reply.mute(false);
@@ -129,12 +129,12 @@ public final class PubSub {
     reply.mute(muted);
   }
 
-  /** Lets the server itself hear what is published on a channel; it counts as no subscriber. */
+  /** Sets an internal listener for a channel. It does not count as a subscriber. */
   public void overhear(Bytes channel, Consumer<byte[]> listener) {
     ownEars.put(channel, listener);
   }
 
-  /** Delivers a message; returns how many deliveries that were. */
+  /** Delivers a message and returns the number of deliveries. */
   public int publish(Bytes channel, byte[] message) {
     Consumer<byte[]> own = ownEars.get(channel);
     if (own != null) {
@@ -184,12 +184,11 @@ public final class PubSub {
     return Set.copyOf(shards.keySet());
   }
 
-  /** Different patterns that somebody listens to. */
+  /** The number of distinct subscribed patterns. */
   public int patterns() {
     return patterns.size();
   }
 
-  /** How many listen to a channel. */
   public int subscribers(Kind kind, Bytes name) {
     return (kind == Kind.SHARD ? shards : channels).getOrDefault(name, Set.of()).size();
   }

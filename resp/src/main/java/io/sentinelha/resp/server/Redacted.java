@@ -3,8 +3,8 @@ package io.sentinelha.resp.server;
 import java.io.Serial;
 
 /**
- * Stands for a failure in logs: its kind and its place. Messages of exceptions like to quote what
- * they choked on, which may be a client's secret.
+ * A loggable copy of an exception with only its class name and stack trace. The message is dropped
+ * because it may quote a client's secret.
  */
 final class Redacted extends Exception {
   @Serial private static final long serialVersionUID = 1L;

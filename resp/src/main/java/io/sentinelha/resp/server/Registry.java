@@ -2,7 +2,10 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.config.Setting;
 
-/** Where a family of commands says what it brings. */
+/**
+ * The interface through which a command module adds its commands, settings, hooks and guards to a
+ * server.
+ */
 public final class Registry {
 
   private final CommandServer server;
@@ -11,28 +14,28 @@ public final class Registry {
     this.server = server;
   }
 
-  /** The server, for fields of the family; it is not complete yet. */
+  /** The server, which is still under construction. */
   public CommandServer server() {
     return server;
   }
 
   /**
-   * Reads a table of commands: a resource beside a class, one line per command (see {@link
-   * Command#parse}); lines that begin with {@code #} are comments.
+   * Loads a command table from a class path resource with one line per command (see {@link
+   * Command#parse}). Lines that start with {@code #} are comments.
    */
   public Registry table(Class<?> beside, String resource) {
     server.commands().read(beside, resource);
     return this;
   }
 
-  /** Adds a command by a line as tables have it. */
+  /** Declares a command from one line in the table format. */
   public Registry line(String line) {
     server.commands().add(Command.parse(line));
     return this;
   }
 
   /**
-   * Says what a command of a table does.
+   * Sets the handler of a declared command.
    *
    * @param fullName {@code set}, {@code client|list}
    */
@@ -45,7 +48,7 @@ public final class Registry {
     return this;
   }
 
-  /** As {@link #on}, if the server has such a command and nobody has said yet what it does. */
+  /** As {@link #on}, but only if the command is declared and has no handler yet. */
   public Registry offer(String fullName, Handler handler) {
     Command command = server.commands().named(fullName);
     return command == null || command.hasHandler() ? this : on(fullName, handler);
@@ -57,27 +60,27 @@ public final class Registry {
   }
 
   /**
-   * Runs something when the settings have been read, before the server listens. It throws {@link
-   * IllegalArgumentException} if the server cannot start.
+   * Adds a task that runs after the settings are read and before the server listens. The task
+   * throws {@link IllegalArgumentException} if the server cannot start.
    */
   public Registry beforeStart(Runnable task) {
     server.hooks().addBeforeStart(task);
     return this;
   }
 
-  /** Runs something ten times a second, between two commands. */
+  /** Adds a task that runs every 100 ms, between commands. */
   public Registry cron(Runnable task) {
     server.hooks().addCron(task);
     return this;
   }
 
-  /** Runs something after the commands of a turn, before their replies leave. */
+  /** Adds a task that runs after each event loop iteration's commands, before replies are sent. */
   public Registry endOfTurn(Runnable task) {
     server.hooks().addEndOfTurn(task);
     return this;
   }
 
-  /** Adds a check before every command, which its owner switches on when it is needed. */
+  /** Adds a guard. It is disabled until the caller turns on the returned switch. */
   public Guard.Switch guard(Guard.Place place, Guard guard) {
     return server.guards().add(place, guard);
   }

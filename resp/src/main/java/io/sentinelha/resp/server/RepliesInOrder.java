@@ -6,13 +6,16 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** Replies of one client of which some are open yet: what comes behind those waits for them. */
+/**
+ * Keeps a client's replies in request order by buffering those that follow an incomplete {@link
+ * OpenReply}.
+ */
 final class RepliesInOrder implements Outlet {
 
   private static final int MOST_BYTES = 1 << 20;
   private static final int MOST_OPEN = 10_000;
 
-  /** Where an open reply belongs, and what was written between it and the next one. */
+  /** The slot of an incomplete reply, and the output between it and the next slot. */
   static final class Place {
     private final ByteArrayOutputStream behind = new ByteArrayOutputStream();
     private byte @Nullable [] given;
@@ -26,7 +29,9 @@ final class RepliesInOrder implements Outlet {
     this.client = client;
   }
 
-  /** Those of a client, which has them as its outlet while any is open. */
+  /**
+   * Returns the client's queue, installing one if necessary. It is removed when it becomes empty.
+   */
   static RepliesInOrder of(Client client) {
     Outlet present = client.outlet();
     if (present instanceof RepliesInOrder order) {
@@ -35,7 +40,7 @@ final class RepliesInOrder implements Outlet {
     if (present != null) {
       throw new IllegalStateException("replies are held back by something else");
     }
-    client.reply().drain(); // These were given before.
+    client.reply().drain(); // Earlier replies need not wait.
     RepliesInOrder order = new RepliesInOrder(client);
     client.outlet(order);
     return order;
@@ -85,7 +90,7 @@ final class RepliesInOrder implements Outlet {
     bytes += length;
   }
 
-  /** At least one byte for each reply that is open: a connection does not end before it. */
+  /** Counts at least one byte for each incomplete reply, which keeps the connection open. */
   @Override
   public long held() {
     return bytes + places.size();

@@ -1,9 +1,9 @@
 package io.sentinelha.resp.server;
 
-/** What a kind of server remembers of a client beside what all of them do. */
+/** Per-client state that only some servers have: the selected database and the open transaction. */
 public interface Session {
 
-  /** Of a server that has neither databases nor transactions. */
+  /** For a server without databases and transactions. */
   Session NONE = new Session() {};
 
   /** The number of the database that it has selected. */
@@ -11,12 +11,12 @@ public interface Session {
     return 0;
   }
 
-  /** Commands that wait for EXEC; -1 outside of a transaction. */
+  /** The number of commands queued for EXEC, or -1 outside a transaction. */
   default int queued() {
     return -1;
   }
 
-  /** What those commands take. */
+  /** The memory used by the queued commands. */
   default long queuedBytes() {
     return 0;
   }

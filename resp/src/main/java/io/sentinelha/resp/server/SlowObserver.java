@@ -2,12 +2,11 @@ package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
 
-/** Told of commands that took long. */
+/** Observes commands that exceed a duration, for SLOWLOG and the latency monitor. */
 public interface SlowObserver {
 
-  /** From how many nanoseconds on it wants to know; {@link Long#MAX_VALUE} for never. */
+  /** The minimum duration to report, or {@link Long#MAX_VALUE} for none. */
   long thresholdNanos();
 
-  /** A command took at least so long. */
   void slow(Client client, Command command, Args args, long nanos);
 }

@@ -1,8 +1,7 @@
 /**
- * A server of the Redis protocol without sockets: {@link io.sentinelha.resp.server.CommandServer
- * clients, settings, users and channels}, a table of commands, and the {@link
- * io.sentinelha.resp.server.Dispatcher} that takes requests. One thread calls all of it. Both
- * daemons extend it by their commands.
+ * The core of a RESP server, without sockets: the {@link io.sentinelha.resp.server.CommandServer}
+ * with its clients and command table, and the {@link io.sentinelha.resp.server.Dispatcher} that
+ * executes requests. All of it runs on one thread. Both daemons extend it with their own commands.
  */
 @NullMarked
 package io.sentinelha.resp.server;

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An argument of a command: what tools show while somebody types.
+ * The documentation of one command argument, as in COMMAND DOCS.
  *
- * @param name what it stands for
+ * @param name the placeholder shown for it
  * @param type {@code string}, {@code integer}, {@code pattern}, {@code pure-token}; {@code oneof}
  *     and {@code block} have parts
- * @param token the word that comes before it, or that it is; empty if there is none
- * @param since the version that brought it, if later than the command; else empty
+ * @param token the keyword that precedes it or that it consists of; empty if there is none
+ * @param since the version that added it, if later than the command; otherwise empty
  * @param isOptional whether it may be left out
  * @param isMultiple whether it may be repeated
  * @param isTokenMultiple whether its token is repeated with it
@@ -32,9 +32,9 @@ public record Argument(
   }
 
   /**
-   * Reads arguments as tables have them: {@code (name type token since marks parts...)}. A minus
-   * stands for nothing, and nothing need be said at the end; marks are {@code ?} for optional,
-   * {@code *} for multiple, {@code +} for a token that is repeated, too.
+   * Parses the table format {@code (name type token since marks parts...)}. A minus is an empty
+   * field, and trailing fields may be omitted. The marks are {@code ?} for optional, {@code *} for
+   * multiple, and {@code +} for a repeated token.
    */
   static List<Argument> parse(String text) {
     Reader reader = new Reader(text);
@@ -100,19 +100,18 @@ public record Argument(
     }
   }
 
-  /** As people are shown it: {@code [COUNT <n>]}. */
+  /** The syntax for HELP, such as {@code [COUNT <n>]}. */
   public String syntax() {
     String text = mandatory(!isOptional || !token.isEmpty());
     return isOptional ? "[" + text + "]" : text;
   }
 
-  /** Several, one behind the other. */
   public static String syntax(List<Argument> arguments) {
     return String.join(" ", arguments.stream().map(Argument::syntax).toList());
   }
 
   /**
-   * As if it could not be left out.
+   * The syntax without the brackets that mark an optional argument.
    *
    * @param bracketed whether a choice needs brackets of its own
    */

@@ -3,13 +3,13 @@ package io.sentinelha.resp.server.docs;
 import java.util.List;
 
 /**
- * What COMMAND DOCS tells.
+ * The documentation of a command, as in COMMAND DOCS.
  *
  * @param group {@code string}, {@code sorted-set}
- * @param since the Redis version that brought the command
- * @param complexity empty if there is nothing to say
- * @param arguments behind the name, in order; empty where nobody has written them down
- * @param deprecatedSince a Redis version; empty if it may be used
+ * @param since the Redis version that added the command
+ * @param complexity empty if undocumented
+ * @param arguments in order; empty if undocumented
+ * @param deprecatedSince a Redis version; empty if it is not deprecated
  * @param replacedBy what to use instead
  */
 public record Docs(
@@ -26,8 +26,9 @@ public record Docs(
   }
 
   /**
-   * Reads the last columns of a line of a table: group, version, complexity, summary, and perhaps
-   * arguments (see {@link Argument#parse}), and a version and what to use since then.
+   * Parses the last columns of a command table line: group, version, complexity, summary, and
+   * optionally the arguments (see {@link Argument#parse}) and the deprecating version with the
+   * replacement.
    */
   public static Docs of(List<String> columns) {
     String arguments = columns.size() > 4 ? columns.get(4) : "";

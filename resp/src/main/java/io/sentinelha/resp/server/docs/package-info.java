@@ -1,4 +1,4 @@
-/** What COMMAND DOCS and HELP tell of a command. */
+/** Command documentation for COMMAND DOCS and the HELP subcommands. */
 @NullMarked
 package io.sentinelha.resp.server.docs;
 

@@ -2,21 +2,20 @@ package io.sentinelha.resp.server.loop;
 
 import java.time.Instant;
 
-/** The time. */
+/** The server's source of wall-clock and monotonic time, which tests can replace. */
 public interface Clock {
 
-  /** Of day, in milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   long millis();
 
-  /** Of day, in microseconds since 1970. */
+  /** Unix time in microseconds. */
   default long micros() {
     return 1000 * millis();
   }
 
-  /** Monotonic; only differences mean anything. */
+  /** Monotonic time; only differences are meaningful. */
   long nanos();
 
-  /** The machine's own. */
   Clock SYSTEM =
       new Clock() {
         @Override

@@ -1,17 +1,20 @@
 package io.sentinelha.resp.server.loop;
 
-/** What a client is sent beside replies, from a place of its own: the stream, for a replica. */
+/**
+ * The replication stream of one replica, as its connection sees it. It is buffered apart from
+ * replies.
+ */
 public interface Feed {
 
-  /** Bytes that it is yet to be sent. They count for client-output-buffer-limit. */
+  /** The bytes not yet sent. They count toward {@code client-output-buffer-limit}. */
   long pending();
 
-  /** So many of them are allowed, whatever the limit says. */
+  /** The number of pending bytes that is allowed regardless of the limit. */
   long allowance();
 
-  /** The transport was full and has room again. */
+  /** Called when the transport becomes writable again. */
   void room();
 
-  /** The client has sent an empty line, and so shown that it lives. */
+  /** Called when the replica sends an empty line as a keepalive. */
   void heartbeat();
 }

@@ -1,12 +1,15 @@
 package io.sentinelha.resp.server.loop;
 
-/** Tells whether the Java heap has room for something large. One that runs out ends the process. */
+/**
+ * Checks whether a large allocation fits in the Java heap, because running out would end the
+ * process.
+ */
 public final class HeapRoom {
 
-  /** One for all servers of a process: they share the heap, and a collection stops them all. */
+  /** Shared by all servers of a process, because they share the heap and its GC pauses. */
   public static final HeapRoom OF_PROCESS = new HeapRoom(new JavaHeap());
 
-  /** What is asked of the runtime. */
+  /** The JVM's heap, which tests can replace. */
   interface Heap {
     long usedBytes();
 
@@ -17,16 +20,16 @@ public final class HeapRoom {
     long nanoTime();
   }
 
-  /** Less than this is taken without asking. */
+  /** Smaller writes are not checked. */
   private static final long LARGE_BYTES = 256 << 10;
 
-  /** Writes travel in one array. */
+  /** A write must fit in one array. */
   private static final long MOST_BYTES = 3L << 29;
 
-  /** Into the data, and for files and replicas into arrays that double. */
+  /** A write is copied into the data set and into the doubling AOF and replication buffers. */
   private static final int COPIES_OF_A_WRITE = 5;
 
-  /** The two shares differ so that a collection is not followed by the next at once. */
+  /** The two thresholds differ so that one GC is not immediately followed by another. */
   private static final double COLLECTED_FROM = 0.9;
 
   private static final double REFUSED_FROM = 0.85;
@@ -36,7 +39,8 @@ public final class HeapRoom {
   private final Heap heap;
 
   /**
-   * Nobody is served during a collection, so one that was in vain is not repeated soon for as much.
+   * GC stops all clients, so after one that freed too little, equally large requests are rejected
+   * without a GC until this time.
    */
   private volatile long restsUntilNanos;
 
@@ -47,12 +51,12 @@ public final class HeapRoom {
     restsUntilNanos = heap.nanoTime();
   }
 
-  /** Whether writes of so many bytes can be carried out and passed on in one piece. */
+  /** Whether a write of this size can be executed and propagated. */
   public boolean carries(long bytes) {
     return bytes < LARGE_BYTES || (bytes <= MOST_BYTES && has(COPIES_OF_A_WRITE * bytes));
   }
 
-  /** Whether so many bytes more can be had; waits for the collector if that is in doubt. */
+  /** Whether this many more bytes can be allocated. Runs a GC if the heap is nearly full. */
   public boolean has(long bytes) {
     if (shareWith(bytes) <= COLLECTED_FROM) {
       return true;

@@ -1,6 +1,8 @@
 package io.sentinelha.resp.server.loop;
 
-/** Of clients that are no connections: whoever replays a file. What they are sent goes nowhere. */
+/**
+ * The transport of an internal client, such as the one that replays a file. It discards all output.
+ */
 public class NoTransport implements Transport {
 
   public NoTransport() {}

@@ -1,14 +1,14 @@
 package io.sentinelha.resp.server.loop;
 
-/** Stands between a client and its transport, and decides when replies leave. */
+/** A gate between a client's reply buffer and its transport, which can hold replies back. */
 public interface Outlet {
 
-  /** Takes the next bytes of replies; good until this returns. */
+  /** Accepts reply bytes, which are valid only during the call. */
   void write(byte[] bytes, int from, int length);
 
   /** Bytes that are held back. */
   long held();
 
-  /** Whether that is so much that further requests must wait. */
+  /** Whether so much is held back that further requests must wait. */
   boolean isFull();
 }

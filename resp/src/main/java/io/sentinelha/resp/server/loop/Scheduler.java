@@ -1,6 +1,6 @@
 package io.sentinelha.resp.server.loop;
 
-/** Runs something later, on the engine's thread. */
+/** Runs delayed tasks on the server's thread. */
 @FunctionalInterface
 public interface Scheduler {
 

@@ -1,15 +1,15 @@
 package io.sentinelha.resp.server.loop;
 
-/** The connection behind a client, as far as the engine sees it. On the engine's thread only. */
+/** A client's connection, as command handlers see it. Use it only on the server's thread. */
 public interface Transport {
 
-  /** Takes bytes of replies; they leave at the end of the turn. */
+  /** Queues reply bytes, which are sent at the end of the event loop iteration. */
   void write(byte[] bytes, int from, int length);
 
-  /** There is output: see that it leaves at the end of this turn. */
+  /** Schedules a flush for the end of this iteration. */
   void wake();
 
-  /** The client was held up and may be served again: look at what it has sent meanwhile. */
+  /** Resumes executing the buffered requests of a suspended client. */
   void resume();
 
   /** Closes the connection, after the output that is pending. */
@@ -28,7 +28,7 @@ public interface Transport {
     return false;
   }
 
-  /** Of the connection, unique while it lives. */
+  /** The file descriptor, or -1 if there is none. */
   int descriptor();
 
   /** Bytes of requests that have arrived and not been run. */
@@ -36,35 +36,30 @@ public interface Transport {
     return 0;
   }
 
-  /** Bytes that the buffer for requests has room for beside them. */
+  /** The unused capacity of the query buffer. */
   default int queryFree() {
     return 0;
   }
 
-  /** Bytes of output that have not left. */
+  /** The bytes of output not yet sent. */
   default long outputBytes() {
     return 0;
   }
 
-  /** Whether more output would leave soon; if not, {@link Feed#room} is told when it would. */
+  /** Whether the connection is writable. If not, {@link Feed#room} is called once it is. */
   default boolean hasRoom() {
     return true;
   }
 
-  /** Sends what is pending now, and not only at the end of the turn. */
+  /** Sends pending output now instead of at the end of the iteration. */
   default void flush() {}
 
-  /**
-   * Returns true if a command that may take long cannot run now; it is offered again in this turn.
-   */
+  /** Returns true if a long command cannot start now. It is retried later in this iteration. */
   default boolean postponesLongCommand() {
     return false;
   }
 
-  /**
-   * Hears other clients in the middle of this one's long command; returns false when the server
-   * ends.
-   */
+  /** Serves other clients during this client's long command. Returns false on shutdown. */
   default boolean serveOthers() {
     return true;
   }

@@ -1,6 +1,5 @@
 /**
- * What commands need of the loop that runs them: time, timers, room on the heap, the connection of
- * a client.
+ * What commands need from the event loop: the clock, timers, heap checks and client connections.
  */
 @NullMarked
 package io.sentinelha.resp.server.loop;

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The groups of commands that access rules speak of, in the order of ACL CAT. */
+/** The command categories of ACL rules, in the order of ACL CAT. */
 public enum AclCategory {
   KEYSPACE,
   READ,

@@ -1,6 +1,6 @@
 package io.sentinelha.resp.server.spec;
 
-/** What is special about a command, in the order and the words of COMMAND INFO. */
+/** Command flags, with the order and names of COMMAND INFO. */
 public enum CommandFlag {
   WRITE("write"),
   READONLY("readonly"),
@@ -17,7 +17,7 @@ public enum CommandFlag {
   FAST("fast"),
   /** May be run before the client has authenticated. */
   NO_AUTH("no_auth"),
-  /** Changes what replicas get without being a write; not told to clients, as by Redis. */
+  /** May replicate without being a write. As in Redis, COMMAND INFO omits it. */
   MAY_REPLICATE("may_replicate"),
   NO_MANDATORY_KEYS("no_mandatory_keys"),
   NO_ASYNC_LOADING("no_async_loading"),
@@ -31,7 +31,7 @@ public enum CommandFlag {
     this.word = word;
   }
 
-  /** Whether COMMAND INFO tells of it. */
+  /** Whether COMMAND INFO lists it. */
   public boolean isShown() {
     return this != MAY_REPLICATE;
   }

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Options behind the fixed arguments of a request. They are read as their commands read them: what
- * an option has behind it is no option, even if it looks like one, as in {@code STORE store}.
+ * Finds keys among a command's options. It skips option values as the command does, so that the key
+ * in {@code STORE store} is not mistaken for an option.
  */
 final class KeyOptions {
 
   private KeyOptions() {}
 
   /**
-   * What stands behind an option. Of several the last one counts.
+   * Returns the index of the value after the last occurrence of an option.
    *
-   * @param from the first option
-   * @return the number of arguments if it is not there
+   * @param from the index of the first option
+   * @return the argument count if the option is absent
    */
   static int argument(Args args, int from, String option) {
     int found = args.count();
@@ -29,7 +29,7 @@ final class KeyOptions {
     return found;
   }
 
-  /** Patterns that make names of keys, in the options of SORT: GET, and BY with an asterisk. */
+  /** The indexes of SORT's key patterns: those of GET, and of BY if it has an asterisk. */
   static List<Integer> patterns(Args args, int from) {
     List<Integer> found = new ArrayList<>();
     for (int i = from; i < args.count() - 1; i += 1 + arguments(args, i)) {
@@ -40,7 +40,7 @@ final class KeyOptions {
     return found;
   }
 
-  /** The keys of MIGRATE: all behind KEYS, or else the one among its fixed arguments. */
+  /** The indexes of MIGRATE's keys: all after KEYS, otherwise the single key argument. */
   static List<Integer> migrated(Args args) {
     for (int i = 6; i < args.count(); i += args.is(i, "AUTH2") ? 3 : args.is(i, "AUTH") ? 2 : 1) {
       if (args.is(i, "KEYS")) {
@@ -50,7 +50,6 @@ final class KeyOptions {
     return List.of(3);
   }
 
-  /** Whether a word stands anywhere from a place on. */
   static boolean has(Args args, int from, String word) {
     for (int i = from; i < args.count(); i++) {
       if (args.is(i, word)) {
@@ -76,7 +75,7 @@ final class KeyOptions {
     return true;
   }
 
-  /** How many arguments an option has, in all commands that it belongs to. */
+  /** The number of values that an option takes, which is the same in all commands. */
   private static int arguments(Args args, int at) {
     if (args.is(at, "STREAMS")) {
       return args.count();

@@ -8,20 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where keys of a command stand, in the terms of COMMAND INFO: first where to begin, then how to go
- * on from there.
+ * A Redis key specification, as in COMMAND INFO: where the search for a command's keys begins, and
+ * how they are found from there.
  *
- * <p>As text: {@code index 1 range 0 1 0 RO,access}, {@code keyword STREAMS 1 range -1 1 2 RO},
- * {@code index 2 keynum 0 1 1 RO}. COMMAND INFO has no words for two forms and calls them unknown:
- * {@code option STORE 2 OW}, a key behind an option, and {@code patterns 2 RO}, patterns that make
- * names of keys out of data.
+ * <p>Examples of the table format are {@code index 1 range 0 1 0 RO,access}, {@code keyword STREAMS
+ * 1 range -1 1 2 RO} and {@code index 2 keynum 0 1 1 RO}. COMMAND INFO reports two more forms as
+ * unknown: {@code option STORE 2 OW}, a key after an option, and {@code patterns 2 RO}, patterns
+ * that derive key names from data.
  *
  * @param keyword an option in front of the keys; null if they begin at the index {@code begin}
  * @param begin an index; with a keyword, that of the first option
- * @param find how to go on
+ * @param find how the keys are found from the beginning
  * @param numbers range: last key relative to the first or from the end, step, limit; keynum: index
  *     of the number, of the first key, step; all relative to the beginning
- * @param flags what is done to the keys
+ * @param flags how the command accesses the keys
  */
 public record KeySpec(
     @Nullable String keyword, int begin, Find find, List<Integer> numbers, List<String> flags) {
@@ -30,7 +30,6 @@ public record KeySpec(
   private static final List<String> WRITTEN = List.of("OW", "update");
   private static final List<String> READ_AND_WRITTEN = List.of("RW", "access", "update");
 
-  /** How to go on from the beginning. */
   public enum Find {
     RANGE,
     KEYNUM,
@@ -62,12 +61,12 @@ public record KeySpec(
     return new KeySpec(keyword, begin, find, numbers, Arrays.asList(words[at].split(",")));
   }
 
-  /** Whether the arguments it speaks of are keys; a shard channel is not. */
+  /** Whether the arguments are keys; a shard channel is not. */
   public boolean isKey() {
     return !flags.contains("not_key");
   }
 
-  /** What a request does to the keys: for some commands its options decide. */
+  /** The access flags for a request. For SET and BITFIELD they depend on the options. */
   public List<String> flags(String command, Args args) {
     if (!flags.contains("variable_flags")) {
       return flags;
@@ -77,15 +76,15 @@ public record KeySpec(
         : KeyOptions.onlyReadsBits(args) ? READ : READ_AND_WRITTEN;
   }
 
-  /** Whether it speaks of patterns: nobody knows which keys those will name. */
+  /** Whether the arguments are patterns, whose keys are not known in advance. */
   public boolean isPatterns() {
     return find == Find.PATTERNS;
   }
 
   /**
-   * The positions of the keys, or of the patterns.
+   * The indexes of the keys or patterns.
    *
-   * @return null when the request does not have the shape that it should have
+   * @return null if the request is malformed
    */
   public @Nullable List<Integer> positions(String command, Args args) {
     if (command.equals("migrate")) {
@@ -109,7 +108,7 @@ public record KeySpec(
     if (keyword == null) {
       return begin;
     }
-    // Options of XREADGROUP begin at once: 4 is where the one that ends them can stand at best.
+    // Scan from index 1: for XREADGROUP, begin is only the earliest possible index of STREAMS.
     return KeyOptions.argument(args, keyword.equals("STREAMS") ? 1 : begin, keyword);
   }
 

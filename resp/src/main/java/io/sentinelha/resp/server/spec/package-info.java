@@ -1,4 +1,4 @@
-/** What is declared about a command: its flags, its categories, where its keys stand. */
+/** Command metadata: flags, ACL categories and key specifications. */
 @NullMarked
 package io.sentinelha.resp.server.spec;
 

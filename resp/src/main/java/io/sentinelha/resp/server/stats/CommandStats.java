@@ -2,7 +2,7 @@ package io.sentinelha.resp.server.stats;
 
 import org.jspecify.annotations.Nullable;
 
-/** How often a command was run, and how. */
+/** The counters and latencies of one command, for INFO commandstats and latencystats. */
 public final class CommandStats {
 
   private long calls;
@@ -29,7 +29,7 @@ public final class CommandStats {
     }
   }
 
-  /** A run that was counted when it began to wait has gone on. */
+  /** Records the resumption of a blocked command, whose call has already been counted. */
   public void ranOn(long tookNanos, boolean withError) {
     nanos += tookNanos;
     if (withError) {
@@ -41,7 +41,6 @@ public final class CommandStats {
     rejected++;
   }
 
-  /** Starts all over. */
   public void reset() {
     calls = 0;
     nanos = 0;
@@ -58,17 +57,17 @@ public final class CommandStats {
     return nanos / 1000;
   }
 
-  /** Refused before it was run. */
+  /** The number of calls rejected before execution. */
   public long rejected() {
     return rejected;
   }
 
-  /** Run, and answered with an error. */
+  /** The number of calls that ran and replied with an error. */
   public long failed() {
     return failed;
   }
 
-  /** How long it took; null if that was never noted. */
+  /** The latency histogram, or null if nothing has been recorded. */
   public @Nullable Histogram latencies() {
     return latencies;
   }

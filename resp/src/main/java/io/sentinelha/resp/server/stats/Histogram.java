@@ -3,14 +3,14 @@ package io.sentinelha.resp.server.stats;
 import java.util.Arrays;
 
 /**
- * How often which duration occurred, from a nanosecond to a second, within one percent: 128 steps
- * per doubling. Grows with the longest duration seen.
+ * A latency histogram from 1 ns to 1 s with 1% precision: 128 buckets per power of two. It grows
+ * with the longest duration recorded.
  */
 public final class Histogram {
 
   private static final long LONGEST = 1_000_000_000;
 
-  /** Steps per doubling, and the bits of a value that choose one. */
+  /** Buckets per power of two. */
   private static final int HALF = 128;
 
   private static final int HALF_BITS = 7;
@@ -20,7 +20,6 @@ public final class Histogram {
 
   public Histogram() {}
 
-  /** Counts a duration. */
   public void add(long nanos) {
     int index = index(Math.max(0, Math.min(nanos, LONGEST)));
     if (index >= counts.length) {
@@ -39,12 +38,12 @@ public final class Histogram {
     return shift * HALF + (int) (value >>> shift);
   }
 
-  /** How many of the lowest bits of a value are not told apart. */
+  /** The number of low bits that the value's bucket ignores. */
   private static int shift(long value) {
     return Math.max(0, 63 - HALF_BITS - Long.numberOfLeadingZeros(value));
   }
 
-  /** The largest value that is not told apart from this one. */
+  /** The largest value in the same bucket. */
   public static long highestLike(long value) {
     int shift = shift(value);
     return (((value >>> shift) + 1) << shift) - 1;
@@ -55,7 +54,7 @@ public final class Histogram {
     return ((index - (long) shift * HALF + 1) << shift) - 1;
   }
 
-  /** The duration that so many percent did not exceed; 0 if nothing was counted. */
+  /** The duration at a percentile, or 0 if the histogram is empty. */
   public long percentile(double percent) {
     long wanted = Math.max(1, (long) (percent / 100 * total + 0.5));
     long seen = 0;
@@ -68,7 +67,7 @@ public final class Histogram {
     return 0;
   }
 
-  /** How many were not longer than this, or than what is not told apart from it. */
+  /** The number of durations up to and including the bucket of {@code nanos}. */
   public long upTo(long nanos) {
     long seen = 0;
     int last = Math.min(index(nanos), counts.length - 1);

@@ -6,15 +6,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Counters since the start or the last CONFIG RESETSTAT. Public fields: they are only counted up.
- */
+/** The server-wide counters of INFO stats and errorstats, since startup or CONFIG RESETSTAT. */
 public class Stats {
 
-  /** More kinds of errors than this are not counted apart. */
+  /** The maximum number of distinct error codes counted. */
   private static final int ERROR_KINDS = 128;
 
-  /** A code word and the blank behind it are no longer; scripts choose their own. */
+  /** The maximum length of an error code and its trailing space. Scripts can invent codes. */
   private static final int CODE_BYTES = 31;
 
   private static final Pattern BLANK = Pattern.compile("[ \\r\\n]");
@@ -32,7 +30,7 @@ public class Stats {
 
   public Stats() {}
 
-  /** A client was told an error. */
+  /** Counts an error reply. */
   public final void error(byte[] message) {
     errors++;
     String[] words =
@@ -43,12 +41,11 @@ public class Stats {
     }
   }
 
-  /** How often each code word was told. */
+  /** The number of error replies for each error code. */
   public final Map<String, Long> errorKinds() {
     return new TreeMap<>(errorKinds);
   }
 
-  /** Starts all over. */
   public void reset() {
     connections = 0;
     rejectedConnections = 0;

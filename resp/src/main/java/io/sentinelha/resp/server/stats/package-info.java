@@ -1,4 +1,4 @@
-/** How often something was done, and how long it took. */
+/** Counters and latency histograms for INFO. */
 @NullMarked
 package io.sentinelha.resp.server.stats;
 
