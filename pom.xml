@@ -19,6 +19,7 @@
   </licenses>
 
   <modules>
+    <module>test-kit</module>
     <module>quorum</module>
     <module>resp</module>
     <module>sentinel-core</module>
@@ -72,6 +73,11 @@
         <version>${junit.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.sentinelha</groupId>
+        <artifactId>test-kit</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.sentinelha</groupId>

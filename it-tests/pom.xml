@@ -52,6 +52,11 @@
       <artifactId>redisson</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -32,5 +32,10 @@
       <artifactId>testcontainers</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>io.sentinelha</groupId>
+      <artifactId>test-kit</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -10,6 +10,8 @@ import io.sentinelha.server.engine.TestEngine;
 import io.sentinelha.server.net.MigrateCommand;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.Replication;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tables of commands say what a real server says of its commands. */
+@NeedsRedis
 final class CommandTableTest {
 
   /** A remark beside a key specification, which we do not have. */

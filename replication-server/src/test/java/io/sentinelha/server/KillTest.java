@@ -3,6 +3,8 @@ package io.sentinelha.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A server that is killed at any instant has after the next start what it has answered. How often
  * it is tried is said by {@code -Dkill.rounds}, when it dies by {@code -Dkill.seed}.
  */
+@Slow
 final class KillTest {
 
   private static final int ROUNDS = Integer.getInteger("kill.rounds", 3);
@@ -27,8 +30,9 @@ final class KillTest {
   @TempDir Path folder;
   private final SplittableRandom random = new SplittableRandom(SEED);
 
-  private ServerProcess start(String sync) throws IOException {
-    return new ServerProcess(
+  private ForkedServer start(String sync) throws IOException {
+    return ForkedServer.java(
+        ServerMain.class,
         folder,
         "--dir",
         folder.toString(),
@@ -95,7 +99,7 @@ final class KillTest {
     for (int round = 0; round < ROUNDS; round++) {
       List<Writer> writers = new ArrayList<>();
       long[] safe = new long[WRITERS];
-      try (ServerProcess server = start(sync)) {
+      try (ForkedServer server = start(sync)) {
         for (int i = 0; i < WRITERS; i++) {
           Writer writer = new Writer("count:" + i, counts[i], server.port());
           writers.add(writer);
@@ -115,7 +119,7 @@ final class KillTest {
         assertThat(writers.get(i).wrong).as("seed %s, round %s", SEED, round).isFalse();
         safe[i] = window.isZero() ? writers.get(i).answered.get() : safe[i];
       }
-      try (ServerProcess server = start(sync);
+      try (ForkedServer server = start(sync);
           RawClient client = new RawClient(server.port())) {
         for (int i = 0; i < WRITERS; i++) {
           String reply = client.call("GET", writers.get(i).key);

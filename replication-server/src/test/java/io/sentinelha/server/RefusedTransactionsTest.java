@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * What becomes of a transaction when the server refuses its commands, or EXEC itself, is what
  * becomes of it on a real server.
  */
+@NeedsRedis
 final class RefusedTransactionsTest {
 
   /** What comes when a command is queued and the server has begun to refuse. */

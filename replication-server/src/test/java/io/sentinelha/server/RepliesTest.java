@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.QuotedWords;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replies equal those of a real server, byte for byte. */
+@NeedsRedis
 final class RepliesTest {
 
   @TempDir Path folder;

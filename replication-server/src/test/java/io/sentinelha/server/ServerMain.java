@@ -3,8 +3,8 @@ package io.sentinelha.server;
 import io.sentinelha.server.config.ServerConfig;
 import java.util.List;
 
-/** A server as a process of its own, for tests that kill it. */
-final class ServerMain {
+/** Runs the bundled server in a child JVM, for tests that kill it. */
+public final class ServerMain {
 
   private ServerMain() {}
 

@@ -2,6 +2,7 @@ package io.sentinelha.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 /** Where Java and Linux can, the thread that asks gets short turns, and keeps how nice it is. */
+@NeedsLinux
 final class ShortTurnsTest {
 
   private static final String HALF_A_MILLISECOND = "500000";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,7 @@ final class SocketTest {
   }
 
   @Test
+  @NeedsLinux
   void whoeverComesFromThisMachineIsLocalOverIpv6Too() throws Exception {
     int listening = FreePorts.next();
     start("--port", Integer.toString(listening), "--enable-debug-command", "local");

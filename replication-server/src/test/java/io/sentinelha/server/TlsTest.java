@@ -11,6 +11,8 @@ import ch.qos.logback.core.read.ListAppender;
 import io.sentinelha.resp.net.TlsSettings;
 import io.sentinelha.server.config.ConfigException;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Clients that come over TLS are served, and their certificates checked if that is wished. */
+@Slow
 final class TlsTest {
 
   private static final char[] PASSWORD = TestCertificate.PASSWORD.toCharArray();

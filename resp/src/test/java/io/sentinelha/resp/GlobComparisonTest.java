@@ -2,8 +2,9 @@ package io.sentinelha.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.resp.net.RealServer;
 import io.sentinelha.resp.net.TestClient;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random patterns match what they match in a real server. {@code -Dfuzz.seed=N} runs one seed. */
+@NeedsRedis
 final class GlobComparisonTest {
 
   private static final int PATTERNS = 3000;
@@ -22,7 +24,7 @@ final class GlobComparisonTest {
   void patternsMatchWhatTheyMatchInRedis(@TempDir Path folder) throws Exception {
     long seed = Long.getLong("fuzz.seed", 7);
     RandomGenerator random = new SplittableRandom(seed);
-    try (RealServer real = RealServer.data(folder);
+    try (RealServer real = RealServer.start(folder);
         TestClient client = TestClient.of(real.address())) {
       Set<String> keys = new TreeSet<>();
       while (keys.size() < 250) {

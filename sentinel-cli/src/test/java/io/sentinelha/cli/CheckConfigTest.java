@@ -2,6 +2,7 @@ package io.sentinelha.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -159,6 +160,7 @@ final class CheckConfigTest {
   }
 
   @Test
+  @NeedsLinux
   void examplesOfThePageCanBeCopied() throws Exception {
     Path key = pair("node");
     Files.copy(folder.resolve("node.crt"), folder.resolve("ca.crt"));
@@ -186,6 +188,7 @@ final class CheckConfigTest {
   }
 
   @Test
+  @NeedsLinux
   void aKeyThatDoesNotBelongToTheCertificateCannotBeUsed() throws Exception {
     Path own = pair("own");
     Path other = pair("other");

@@ -3,6 +3,9 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The daemon as a process, as an operator meets it. */
+@NeedsLinux
 final class DaemonTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -46,6 +50,7 @@ final class DaemonTest {
   }
 
   @Test
+  @NeedsRedis
   void aUnixSocketIsServedAsRedisServesIt() throws Exception {
     Path socket = folder.resolve("s.sock");
     Path config = folder.resolve("sentinel.conf");
@@ -119,6 +124,7 @@ final class DaemonTest {
   }
 
   @Test
+  @NeedsRedis
   void aGroupOnIpv6IsNotTakenForSomebodyElse() throws Exception {
     String port = "" + FreePorts.next();
     String master = "" + FreePorts.next();

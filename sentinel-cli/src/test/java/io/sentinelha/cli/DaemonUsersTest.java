@@ -3,6 +3,8 @@ package io.sentinelha.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The users of a supervisor, as its file has them and as they get into it. */
+@NeedsRedis
 final class DaemonUsersTest {
 
   private final String port = "" + FreePorts.next();

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.config.ServerSettings.LogLevel;
+import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,6 +106,7 @@ final class LoggingTest {
   }
 
   @Test
+  @NeedsLinux
   void syslogHearsTheSameInItsOwnForm() throws Exception {
     String socket = folder.resolve("log").toString();
     try (DatagramReceiver syslog = DatagramReceiver.at(socket)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.sentinelha.core.config.ServerSettings.Supervision;
+import io.sentinelha.testkit.NeedsLinux;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What systemd hears, on a real socket. */
+@NeedsLinux
 final class ServiceManagerTest {
 
   @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.quorum.roster.SmallWorld.Plan;
 import io.sentinelha.quorum.roster.SmallWorld.VoteRule;
+import io.sentinelha.testkit.Slow;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** All that can happen among a few members, and what would if a rule were missing. */
+@Slow
 final class SmallWorldTest {
 
   private static final VoteRule OURS = Ledger::mayVote;

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,6 +95,7 @@ final class RewriteTest {
   }
 
   @Test
+  @NeedsRedis
   void redisServerReadsWhatIsWrittenAndHasTheSameValues() throws Exception {
     Path data = Files.createDirectory(folder.resolve("my data"));
     List<String> lines = linesWithBlanks(data);

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.QuotedWords;
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RealServer;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever befalls a key, who waits for it is told what a real server tells, or waits on. */
+@NeedsRedis
 final class BlockedClientsTest {
 
   @TempDir Path folder;

@@ -1,8 +1,8 @@
 package io.sentinelha.server.diff;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.RealServer;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

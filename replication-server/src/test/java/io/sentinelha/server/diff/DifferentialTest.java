@@ -2,6 +2,7 @@ package io.sentinelha.server.diff;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
  * on ours. {@code -Ddiff.commands} says how many commands, {@code -Ddiff.seed} with which stream to
  * begin, {@code -Ddiff.failures} after how many failing streams to stop.
  */
+@NeedsRedis
 final class DifferentialTest {
 
   @TempDir Path folder;

@@ -3,8 +3,9 @@ package io.sentinelha.server.diff;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.awaitility.Awaitility.await;
 
-import io.sentinelha.server.RealServer;
-import io.sentinelha.server.ServerProcess;
+import io.sentinelha.server.ServerMain;
+import io.sentinelha.testkit.ForkedServer;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class RestartRun implements AutoCloseable {
   private final Path ourFolder;
   private final StreamMaker maker = new StreamMaker("restarts.txt");
   private RealServer redis;
-  private ServerProcess server;
+  private ForkedServer server;
 
   /** Starts both. */
   RestartRun(Path folder) throws IOException {
@@ -62,8 +63,9 @@ final class RestartRun implements AutoCloseable {
     server = startOurs();
   }
 
-  private ServerProcess startOurs() throws IOException {
-    return new ServerProcess(ourFolder, ourFolder.resolve("redis.conf").toString());
+  private ForkedServer startOurs() throws IOException {
+    return ForkedServer.java(
+        ServerMain.class, ourFolder, ourFolder.resolve("redis.conf").toString());
   }
 
   /**

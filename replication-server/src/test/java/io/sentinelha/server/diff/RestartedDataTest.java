@@ -8,6 +8,7 @@ import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.CommandFlag;
 import io.sentinelha.server.command.Families;
 import io.sentinelha.server.engine.TestEngine;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class RestartedDataTest {
   @TempDir Path folder;
 
   @Test
+  @NeedsRedis
   void dataAreThoseOfARealServerAfterADeath() throws Exception {
     try (RestartRun run = new RestartRun(folder)) {
       for (long seed = SEED; seed < SEED + ROUNDS; seed++) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
 import io.sentinelha.server.engine.TestClient;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ final class AofTest {
   }
 
   @Test
+  @NeedsRedis
   void whatWasAnsweredIsThereAfterACrash() throws Exception {
     String digest;
     try (DiskEngine server = new DiskEngine(folder, ON)) {
@@ -69,6 +72,7 @@ final class AofTest {
   }
 
   @Test
+  @NeedsRedis
   void filesOfARealServerLoad() throws Exception {
     String digest;
     try (RealServer redis =
@@ -250,6 +254,7 @@ final class AofTest {
   }
 
   @Test
+  @NeedsLinux
   void aWriteThatCannotBeMadeSafeIsNotAnsweredAndOthersAreRefused() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, ON)) {
       server.line("SET a 1");

@@ -13,6 +13,7 @@ import io.sentinelha.server.rdb.RdbInput;
 import io.sentinelha.server.rdb.RdbReader;
 import io.sentinelha.server.rdb.ValueReader;
 import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.testkit.Slow;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tried is said by {@code -Ddamage.rounds}, which ones by {@code -Ddamage.seed}.
  */
 @Timeout(170)
+@Slow
 final class DamageTest {
 
   private static final int ROUNDS = Integer.getInteger("damage.rounds", 3_000);

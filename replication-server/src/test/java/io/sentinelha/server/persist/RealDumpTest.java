@@ -3,8 +3,9 @@ package io.sentinelha.server.persist;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
 import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of a real server load here and ours there, and both see the same data in them. */
+@NeedsRedis
 final class RealDumpTest {
 
   @TempDir Path folder;

@@ -11,6 +11,7 @@ import io.sentinelha.server.store.Entry;
 import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.ListValue;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,6 +115,7 @@ final class SnapshotTest {
   }
 
   @Test
+  @Slow
   void aDumpIsTheStateAtTheCutHoweverWritesGoOn() throws Exception {
     try (DiskEngine server = new DiskEngine(folder)) {
       fill(server);
@@ -180,6 +182,7 @@ final class SnapshotTest {
   }
 
   @Test
+  @Slow
   void tablesThatAreExchangedOrDroppedAreWrittenAsTheyWere() throws Exception {
     try (DiskEngine server = new DiskEngine(folder)) {
       fill(server);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,6 +237,7 @@ final class AppendedHistoryTest {
   }
 
   @Test
+  @NeedsRedis
   void aRealServerPassesOverThePositions() throws Exception {
     Path files = folder.resolve("master");
     try (Node master = server(files, "--sync-replicas", "1", "--sync-replicas-timeout", "1")) {

@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Conversations that no generated stream holds, with the bundled server and with redis-server. */
+@NeedsRedis
 final class AsRedisTest {
 
   private Node ours;

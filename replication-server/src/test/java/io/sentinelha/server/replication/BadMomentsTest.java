@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.Slow;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -39,6 +41,7 @@ final class BadMomentsTest {
   }
 
   @Test
+  @Slow
   void halfLoadedDataIsNeitherMadeAnAppendOnlyFileNorEvicted() throws Exception {
     try (Node before = Node.ours(folder)) {
       before.line("DEBUG POPULATE 100000");
@@ -83,6 +86,7 @@ final class BadMomentsTest {
   }
 
   @Test
+  @NeedsRedis
   void aSlowScriptReachesTheReplicaWholeWhileAnotherClientWaits() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"), "--busy-reply-threshold", "1");
         Node real = Node.real(folder.resolve("real"));
@@ -102,6 +106,8 @@ final class BadMomentsTest {
   }
 
   @Test
+  @NeedsRedis
+  @Slow
   void theBacklogsTimeCountsFromThePromotion() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"), "--repl-backlog-ttl", "5");
         Node real = Node.real(folder.resolve("real"))) {
@@ -115,6 +121,7 @@ final class BadMomentsTest {
   }
 
   @Test
+  @NeedsRedis
   void expiredKeysGoEverywhereWhoeverFindsThem() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"), "--rename-command", "SET", "PUT");
         Node real = Node.real(folder.resolve("real"))) {

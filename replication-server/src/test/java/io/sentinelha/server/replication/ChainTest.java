@@ -3,12 +3,14 @@ package io.sentinelha.server.replication;
 import static io.sentinelha.server.replication.RealMasterTest.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whoever follows a replica has what its master has, byte for byte of the stream. */
+@NeedsRedis
 final class ChainTest {
 
   @TempDir private Path folder;

@@ -3,9 +3,11 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.FreePorts;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +73,7 @@ final class DeployedConfigTest {
   }
 
   @Test
+  @NeedsLinux
   void aReplicaOverIpv6IsToldWithoutBrackets() throws Exception {
     try (Node master = Node.ours(folder.resolve("master"), "--bind", "127.0.0.1", "::1");
         Node replica = Node.ours(folder.resolve("replica"))) {
@@ -175,6 +178,7 @@ final class DeployedConfigTest {
 
   @ParameterizedTest
   @CsvSource({"GETKEYS g2 a", "GETKEYS get a", "INFO flushall", "INFO get"})
+  @NeedsRedis
   void commandTellsOfTheNamesThatClientsUse(String question) throws Exception {
     String[] renames = {"--rename-command", "GET", "g2", "--rename-command", "FLUSHALL", ""};
     try (Node ours = Node.ours(folder.resolve("ours"), renames);

@@ -3,6 +3,7 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica with data does not throw them away because its master has come back without. */
+@NeedsRedis
 final class EmptyMasterTest {
 
   @TempDir private Path folder;

@@ -3,7 +3,8 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -126,6 +127,7 @@ final class FailoverCommandTest {
   }
 
   @Test
+  @NeedsRedis
   void aRealReplicaTakesOverAndWeFollowItWithoutAFullSync() throws Exception {
     try (TestServer server = new TestServer(folder);
         RealServer real =

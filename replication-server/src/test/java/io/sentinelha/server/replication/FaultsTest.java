@@ -4,6 +4,7 @@ import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.testkit.Slow;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a master sends that cannot be used leaves everything as it was. */
+@Slow
 final class FaultsTest {
 
   private static final String ID = "a".repeat(40);

@@ -4,6 +4,7 @@ import static io.sentinelha.server.replication.FakeMaster.encoded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -147,6 +148,7 @@ final class FenceTest {
 
   /** It would say offset 0, and count as one that has nothing that others lack. */
   @Test
+  @Slow
   void aReplicaThatIsLoadingIsNotFenced() throws Exception {
     replica.line("DEBUG POPULATE 100000");
     replica.line("SAVE");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ final class FinePointsTest {
         "SET a x EX 10 EX 20; COPY a b; OBJECT FREQ b; SET a x EX 1 PX 1",
         "EXISTS a; TYPE a; TTL a"
       })
+  @NeedsRedis
   void repliesAndCountsAreThoseOfRedis(String requests) throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node real = Node.real(folder.resolve("real"))) {
@@ -59,6 +61,7 @@ final class FinePointsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @NeedsRedis
   void whoWaitsGetsNothingThatExpiredWithinATransaction(boolean isOurs) throws Exception {
     try (Node server = isOurs ? Node.ours(folder) : Node.real(folder);
         RawClient waiting = new RawClient(server.port())) {
@@ -74,6 +77,7 @@ final class FinePointsTest {
   }
 
   @Test
+  @NeedsRedis
   void aPausedReplicaStaysAsItIsAndCatchesUpAfterwards() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node real = Node.real(folder.resolve("real"))) {
@@ -91,6 +95,7 @@ final class FinePointsTest {
   }
 
   @Test
+  @NeedsRedis
   void passwordsAreTheirBytes() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node real = Node.real(folder.resolve("real"))) {
@@ -135,6 +140,7 @@ final class FinePointsTest {
   }
 
   @Test
+  @NeedsRedis
   void aWritableReplicaRemovesItsOwnExpiredKeysAndNotThoseOfItsMaster() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"), "--replica-read-only", "no");
         Node real = Node.real(folder.resolve("real"))) {

@@ -3,7 +3,8 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ final class FullSyncTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"yes", "no"})
+  @NeedsRedis
   void underAWriteLoadAllDataArrive(String diskless) throws Exception {
     Path own = Files.createTempDirectory(folder, "ours");
     try (TestServer master = new TestServer(own, "--repl-diskless-sync", diskless)) {
@@ -62,6 +64,7 @@ final class FullSyncTest {
   }
 
   @Test
+  @NeedsRedis
   void aReplicaThatParsesFromTheSocketSurvivesTheStreamBehindTheSnapshot() throws Exception {
     try (TestServer master = new TestServer(Files.createTempDirectory(folder, "ours"))) {
       Load.fill(master.client, KEYS);
@@ -76,6 +79,7 @@ final class FullSyncTest {
   }
 
   @Test
+  @NeedsRedis
   void replicasOfAReplicaGetTheSame() throws Exception {
     try (TestServer master = new TestServer(Files.createTempDirectory(folder, "ours"))) {
       Load.fill(master.client, KEYS / 10);

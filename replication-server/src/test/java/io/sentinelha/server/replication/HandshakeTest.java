@@ -2,6 +2,7 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -233,6 +234,7 @@ final class HandshakeTest {
   }
 
   @Test
+  @Slow
   void aReplicaThatComesWhileASnapshotGoesToSocketsWaitsForTheNext() throws Exception {
     TestServer server = server("--repl-ping-replica-period", "3600");
     server.line("debug populate 300000 k 100");

@@ -3,7 +3,8 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -54,6 +55,7 @@ final class HostileReplicaTest {
   }
 
   @Test
+  @NeedsRedis
   void oneThatStandsStillIsCutOffAndComesBack() throws Exception {
     Path files = Files.createDirectory(folder.resolve("real"));
     try (RealServer frozen = RealServer.start(files, "--repl-diskless-load", "disabled");

@@ -4,6 +4,7 @@ import static io.sentinelha.server.replication.RealMasterTest.assertSame;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Servers of both kinds in a row, each following the one before it, have the same data after
  * everything that happens to replicas: cut links, a promotion, restarts.
  */
+@NeedsRedis
 final class InteropTest {
 
   private static final int KEYS = Integer.getInteger("interop.keys", 4_000);

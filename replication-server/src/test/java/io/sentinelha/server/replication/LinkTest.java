@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +51,8 @@ final class LinkTest {
   }
 
   @Test
+  @NeedsRedis
+  @NeedsLinux
   void theMasterSeesTheSourceAddress() throws Exception {
     try (Node real = Node.real(folder.resolve("real"));
         Node bound = Node.ours(folder.resolve("bound"), "--bind-source-addr", "127.0.0.2")) {

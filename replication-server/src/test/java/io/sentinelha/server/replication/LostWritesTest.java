@@ -2,6 +2,7 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Where writes wait for replicas, a master that came back without some of them is not followed, and
  * confirms nothing.
  */
+@Slow
 final class LostWritesTest {
 
   private static final String[] SYNCED = {

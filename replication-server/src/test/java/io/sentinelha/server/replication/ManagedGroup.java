@@ -11,7 +11,7 @@ import io.sentinelha.quorum.view.Term;
 import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewChange;
 import io.sentinelha.quorum.view.ViewText;
-import io.sentinelha.server.FreePorts;
+import io.sentinelha.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.quorum.view.Member;
 import io.sentinelha.quorum.view.ReplicaSet;
 import io.sentinelha.quorum.view.View;
-import io.sentinelha.server.FreePorts;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -151,6 +152,7 @@ final class MembershipTest extends ManagedGroupFixture {
   }
 
   @Test
+  @NeedsRedis
   void aSubReplicaAndARedisServerReplicateButNeverConfirm() throws Exception {
     String stored = Files.readString(group.viewFile(b));
     Node sub = group.start().follow(b).linked();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.rdb.DumpBytes;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
@@ -98,6 +99,7 @@ final class MissedCommandTest {
   }
 
   @Test
+  @Slow
   void aMasterThatDoesItAllTheTimeIsAskedLessAndLessOften() throws Exception {
     long begin = System.nanoTime();
     for (int i = 0; i < 3; i++) {

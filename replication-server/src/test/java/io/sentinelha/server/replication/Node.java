@@ -3,10 +3,10 @@ package io.sentinelha.server.replication;
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.server.DataServer;
-import io.sentinelha.server.FreePorts;
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.RealServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** A server, ours or a real one, with a client of a test. */
-final class Node implements AutoCloseable {
+public final class Node implements AutoCloseable {
 
   /** For everything that a busy machine may take long for. */
-  static final Duration PATIENCE = Duration.ofSeconds(40);
+  public static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private final Runnable stop;
   private final int port;
@@ -32,12 +32,12 @@ final class Node implements AutoCloseable {
   }
 
   /** One of ours, with files in this folder. */
-  static Node ours(Path folder, String... directives) throws Exception {
+  public static Node ours(Path folder, String... directives) throws Exception {
     return ours(FreePorts.next(), folder, directives);
   }
 
   /** As {@link #ours(Path, String...)}, on a port. */
-  static Node ours(int port, Path folder, String... directives) throws Exception {
+  public static Node ours(int port, Path folder, String... directives) throws Exception {
     Files.createDirectories(folder);
     List<String> all =
         new ArrayList<>(
@@ -59,7 +59,7 @@ final class Node implements AutoCloseable {
   }
 
   /** A real one, with files in this folder. */
-  static Node real(Path folder, String... directives) throws Exception {
+  public static Node real(Path folder, String... directives) throws Exception {
     Files.createDirectories(folder);
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
     all.addAll(List.of(directives));
@@ -67,22 +67,22 @@ final class Node implements AutoCloseable {
     return new Node(server::close, server.port());
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
   /** The reply as bytes, one character each. */
-  String call(String... words) throws IOException {
+  public String call(String... words) throws IOException {
     return client.call(words);
   }
 
   /** With words parted by blanks. */
-  String line(String words) throws IOException {
+  public String line(String words) throws IOException {
     return client.call(words.split(" ", -1));
   }
 
   /** A field of INFO; empty if it is not there. */
-  String info(String field) throws IOException {
+  public String info(String field) throws IOException {
     for (String line : line("INFO everything").split("\r\n", -1)) {
       if (line.startsWith(field + ":")) {
         return line.substring(field.length() + 1);
@@ -91,31 +91,31 @@ final class Node implements AutoCloseable {
     return "";
   }
 
-  long number(String field) throws IOException {
+  public long number(String field) throws IOException {
     return Long.parseLong(info(field));
   }
 
-  String digest() throws IOException {
+  public String digest() throws IOException {
     return line("DEBUG DIGEST").trim();
   }
 
-  Node follow(Node master) throws IOException {
+  public Node follow(Node master) throws IOException {
     return follow(master.port());
   }
 
-  Node follow(int master) throws IOException {
+  public Node follow(int master) throws IOException {
     line("REPLICAOF 127.0.0.1 " + master);
     return this;
   }
 
   /** Waits until the stream of the master arrives. */
-  Node linked() {
+  public Node linked() {
     until(() -> info("master_link_status").equals("up"));
     return this;
   }
 
   /** Waits until it has everything that the master has. */
-  void caughtUpWith(Node master) {
+  public void caughtUpWith(Node master) {
     until(
         () ->
             info("master_link_status").equals("up")
@@ -123,7 +123,7 @@ final class Node implements AutoCloseable {
                 && number("master_repl_offset") >= master.number("master_repl_offset"));
   }
 
-  static void until(Callable<Boolean> condition) {
+  public static void until(Callable<Boolean> condition) {
     await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
   }
 

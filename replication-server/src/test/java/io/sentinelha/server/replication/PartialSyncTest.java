@@ -3,7 +3,8 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -21,6 +22,7 @@ final class PartialSyncTest {
   }
 
   @Test
+  @NeedsRedis
   void cutOffTwentyTimesUnderAWriteLoadItLosesNothingAndNeedsOneFullSync() throws Exception {
     try (TestServer master =
             new TestServer(
@@ -45,6 +47,7 @@ final class PartialSyncTest {
   }
 
   @Test
+  @NeedsRedis
   void aBacklogThatWasOutrunMeansAFullSync() throws Exception {
     try (TestServer master =
             new TestServer(
@@ -66,6 +69,7 @@ final class PartialSyncTest {
   }
 
   @Test
+  @NeedsRedis
   void afterARestartOfTheMasterFromItsDumpItGoesOn() throws Exception {
     Path own = Files.createTempDirectory(folder, "ours");
     TestServer first = new TestServer(own);

@@ -2,6 +2,7 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A replica of ours has the data of a real master, whatever happens between them. */
+@NeedsRedis
 final class RealMasterTest {
 
   @TempDir private Path folder;

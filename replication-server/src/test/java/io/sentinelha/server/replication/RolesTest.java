@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.DataServer;
 import io.sentinelha.server.RawClient;
 import io.sentinelha.server.config.ServerConfig;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who was a replica becomes a master and the other way round, and nobody copies all data. */
+@NeedsRedis
 final class RolesTest {
 
   @TempDir private Path folder;

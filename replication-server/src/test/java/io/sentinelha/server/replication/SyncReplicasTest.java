@@ -3,7 +3,8 @@ package io.sentinelha.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
-import io.sentinelha.server.RealServer;
+import io.sentinelha.testkit.NeedsRedis;
+import io.sentinelha.testkit.RealServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -207,6 +208,7 @@ final class SyncReplicasTest {
   }
 
   @Test
+  @NeedsRedis
   void aRealReplicaAcknowledgesWithoutDelay() throws Exception {
     try (TestServer server = server("--sync-replicas-timeout", "30000");
         RealServer real =

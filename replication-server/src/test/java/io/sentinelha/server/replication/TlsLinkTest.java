@@ -2,13 +2,15 @@ package io.sentinelha.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.server.FreePorts;
 import io.sentinelha.server.TestCertificate;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that is told to use TLS connects with it, and trusts whom it is told to trust. */
+@Slow
 final class TlsLinkTest {
 
   @TempDir private Path folder;

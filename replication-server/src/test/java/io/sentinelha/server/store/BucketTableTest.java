@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.arena.Pages;
 import io.sentinelha.server.store.collection.Forms;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -101,6 +102,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Slow
   void aScanMissesNothingThatWasThereAllTheTime(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Set<String> stable = new HashSet<>();

@@ -3,6 +3,7 @@ package io.sentinelha.resp.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys as openssl writes them. */
+@NeedsLinux
 final class OpenSslKeyTest {
 
   @TempDir private Path folder;

@@ -3,6 +3,7 @@ package io.sentinelha.core.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.resp.net.TlsFiles;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The bus over TLS, by the same directives as the other connections of a supervisor. */
+@NeedsLinux
 final class EncryptedTest {
 
   @TempDir private Path folder;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -90,6 +92,7 @@ final class MessagesTest {
   }
 
   @Test
+  @Slow
   void twoThatCallEachOtherAtOnceHearEverythingOnce() throws IOException {
     List<String> words = IntStream.range(0, 500).mapToObj(Integer::toString).toList();
     for (int round = 0; round < 20; round++) {
@@ -178,6 +181,7 @@ final class MessagesTest {
   }
 
   @Test
+  @NeedsLinux
   void n6OverIpv6() throws IOException {
     try (Station a = Station.at("a", "::1").start();
         Station b = Station.at("b", "::1").start()) {

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that find each other by the port mapper of their host: Erlang's, or one of our own. */
+@NeedsLinux
 final class PortMapperTest {
 
   private static final String HOST = "127.0.0.1";
@@ -21,8 +24,9 @@ final class PortMapperTest {
   private final BusPorts ports = ports();
 
   private static BusPorts ports() {
-    int lowest = Math.min(Station.freePort(HOST), 65_500);
-    return new BusPorts(BusPorts.Mode.MAPPER, 0, Station.freePort(HOST), lowest, lowest + 20);
+    int mapper = FreePorts.next();
+    int lowest = FreePorts.next();
+    return new BusPorts(BusPorts.Mode.MAPPER, 0, mapper, lowest, lowest + 20);
   }
 
   private Station.Plan mapped(String name) {

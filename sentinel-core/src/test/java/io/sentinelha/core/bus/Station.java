@@ -8,10 +8,8 @@ import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.resp.net.TlsFiles;
+import io.sentinelha.testkit.FreePorts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -130,21 +128,13 @@ final class Station implements AutoCloseable {
 
   static Plan at(String name, String host) {
     return new Plan(
-        new NodeName(name, host, freePort(host)),
+        new NodeName(name, host, FreePorts.next()),
         "orders",
         "sesame",
         BusPorts.DEFAULT,
         QUICK,
         Optional.empty(),
         Optional.empty());
-  }
-
-  static int freePort(String host) {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      return socket.getLocalPort();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   NodeName name() {

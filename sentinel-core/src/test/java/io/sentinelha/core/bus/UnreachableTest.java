@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.cluster.BusPorts;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,7 +40,7 @@ final class UnreachableTest {
 
   @Test
   void m3NobodyListens() throws IOException {
-    NodeName nobody = new NodeName("b", "127.0.0.1", Station.freePort("127.0.0.1"));
+    NodeName nobody = new NodeName("b", "127.0.0.1", FreePorts.next());
     assertThat(reason(Station.named("a"), nobody))
         .isEqualTo(
             "127.0.0.1:%d refuses connections: start the supervisor there, and check that its name"
@@ -176,7 +177,7 @@ final class UnreachableTest {
 
   @Test
   void n2TwoWithTheSameNumber() throws IOException {
-    int port = Station.freePort("127.0.0.1");
+    int port = FreePorts.next();
     BusPorts ports = new BusPorts(BusPorts.Mode.COMPUTED, port - 1, 0, 0, 0);
     try (Station first = computed("sup1", ports).start()) {
       assertThat(first.bus.port()).isEqualTo(port);

@@ -7,6 +7,7 @@ import io.sentinelha.core.config.directives.Directive.Effect;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.DirectiveTables;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ class DirectivesTest {
 
   /** Redis itself lists its directives when it is asked for one that it does not have. */
   @Test
+  @NeedsRedis
   void everyDirectiveOfTheInstalledRedisIsKnown() throws Exception {
     List<String> names = InstalledRedis.directives(folder);
 

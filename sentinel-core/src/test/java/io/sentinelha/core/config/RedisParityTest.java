@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Guard;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What redis-sentinel accepts we accept, and what it refuses we refuse, but for good reasons. */
+@NeedsRedis
 class RedisParityTest {
 
   @TempDir Path folder;

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.RecordType;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Beside dnsmasq. */
+@NeedsLinux
 final class DnsFinderTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.sentinelha.core.cluster.Discovery;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Beside etcd. */
+@NeedsLinux
 final class EtcdFinderTest {
 
   /** A registration that nobody needs to refresh in a test. */

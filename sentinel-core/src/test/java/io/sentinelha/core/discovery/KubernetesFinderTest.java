@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.core.cluster.Discovery.AddressType;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Beside a server that answers as Kubernetes' API does. */
+@Slow
 final class KubernetesFinderTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

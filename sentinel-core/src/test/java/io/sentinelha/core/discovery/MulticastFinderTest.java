@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import io.sentinelha.core.cluster.ClusterSettings;
 import io.sentinelha.core.cluster.Discovery;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.testkit.FreePorts;
+import io.sentinelha.testkit.NeedsLinux;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.InetAddress;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Several nodes of this machine, on its loopback network alone. */
+@NeedsLinux
 final class MulticastFinderTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);

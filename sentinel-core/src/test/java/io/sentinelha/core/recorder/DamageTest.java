@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.core.engine.Event;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ final class DamageTest {
   }
 
   @Test
+  @Slow
   void aFileThatEndsAnywhereIsReadUpToThere() throws IOException {
     Path file = record(300);
     byte[] whole = Files.readAllBytes(file);
@@ -67,6 +69,7 @@ final class DamageTest {
   }
 
   @Test
+  @Slow
   void aByteThatWasChangedIsFoundWhereverItStands() throws IOException {
     Path file = record(300);
     byte[] whole = Files.readAllBytes(file);

@@ -6,6 +6,7 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.machine.Engine;
 import io.sentinelha.core.recorder.Copies;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An engine that was saved and loaded is the same engine. */
+@Slow
 final class CheckpointTest {
 
   private static final PrimarySettings SETTINGS =

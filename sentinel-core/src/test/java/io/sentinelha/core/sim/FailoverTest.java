@@ -8,6 +8,7 @@ import io.sentinelha.core.engine.Guard;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,7 @@ final class FailoverTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
+  @Slow
   void aPrimaryOfManyReplicasIsReplacedAsSoon(long seed) {
     World world = World.of(seed, 3, 1_000, SETTINGS);
     world.until("everybody knows everybody", world::isAcquainted, 15_000);
@@ -116,6 +118,7 @@ final class FailoverTest {
   /** A tilt lasts longer than the ten patiences for which a replica may be without its link. */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void aPrimaryThatDiesDuringATiltIsReplacedAfterIt(long seed) {
     World world = acquainted(seed);
     world.run(10_000); // Past the start, in which a pause is no tilt.
@@ -202,6 +205,7 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void withoutAReplicaNobodyTriesAgainBeforeThereIsNewsOfOne(long seed) {
     World world = acquainted(seed);
     world.data(2).kill();

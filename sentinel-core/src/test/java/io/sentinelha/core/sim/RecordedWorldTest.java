@@ -7,6 +7,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.recorder.Recorder;
 import io.sentinelha.core.recorder.Replay;
 import io.sentinelha.core.recorder.ReplayReport;
+import io.sentinelha.testkit.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each supervisor of a group that failed over is replayed by itself, from its recording. */
+@Slow
 final class RecordedWorldTest {
 
   private static final PrimarySettings SETTINGS =

@@ -10,6 +10,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.Reply;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -239,6 +240,7 @@ final class SwitchoverTest {
   /** Each millisecond until the old primary follows has its fault, and each fifth behind that. */
   @ParameterizedTest
   @EnumSource(Fault.class)
+  @Slow
   void whateverFailsWhenever(Fault fault) {
     for (int moment = 0; moment < 120; moment += moment < 40 ? 1 : 5) {
       acknowledged.clear();

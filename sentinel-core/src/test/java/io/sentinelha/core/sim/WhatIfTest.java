@@ -14,6 +14,7 @@ import io.sentinelha.core.whatif.Forecast;
 import io.sentinelha.core.whatif.Forecast.Outcome;
 import io.sentinelha.core.whatif.WhatIf;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.testkit.Slow;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,6 +110,7 @@ final class WhatIfTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Slow
   void whatIsForetoldHappens(long seed) {
     World world = topology(seed);
     Map<Supervisor, Forecast> foretold = new LinkedHashMap<>();

@@ -12,6 +12,7 @@ import static io.sentinelha.quorum.view.check.Bounds.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.sentinelha.testkit.Slow;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The bounds that every build checks. {@link LargeBounds} has those that take minutes. */
+@Slow
 final class ProtocolCheckTest {
 
   static Stream<Arguments> bounds() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -306,6 +307,7 @@ final class CollectionsTest {
   }
 
   @Test
+  @Slow
   void scanningSeesWhatStays() {
     HashValue hash = new HashValue(forms);
     for (int i = 0; i < 20_000; i++) {

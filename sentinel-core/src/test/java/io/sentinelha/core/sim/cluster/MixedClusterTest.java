@@ -7,6 +7,7 @@ import io.sentinelha.quorum.roster.ClusterStatus;
 import io.sentinelha.quorum.roster.NodeName;
 import io.sentinelha.quorum.roster.Roster;
 import io.sentinelha.quorum.roster.Rules;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,7 @@ final class MixedClusterTest {
   /** Everybody wants to lead, whoever counts whom. */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5})
+  @Slow
   void anEpochHasOneLeaderAlsoWithARedisSentinel(int count) {
     for (int seed = 1; seed <= 150; seed++) {
       world = new ClusterWorld(seed);

@@ -2,10 +2,12 @@ package io.sentinelha.core.sim.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.testkit.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The simulation finds every deliberate fault; a mutation whose source changed is an error. */
+@Slow
 final class MutationTest {
 
   /** Seeds from "make mutations" that are tried first. One that is outdated only costs time. */

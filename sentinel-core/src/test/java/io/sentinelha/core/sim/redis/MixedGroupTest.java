@@ -10,6 +10,7 @@ import io.sentinelha.core.sim.Member;
 import io.sentinelha.core.sim.Supervisor;
 import io.sentinelha.core.sim.World;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Groups of our supervisors and of such that follow Redis Sentinel's rules. */
+@Slow
 final class MixedGroupTest {
 
   private static final String P = World.PRIMARY;

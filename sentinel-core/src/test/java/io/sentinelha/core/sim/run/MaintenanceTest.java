@@ -10,12 +10,14 @@ import io.sentinelha.core.sim.Observer;
 import io.sentinelha.core.sim.Supervisor;
 import io.sentinelha.core.sim.World;
 import io.sentinelha.core.sim.fault.Plan;
+import io.sentinelha.testkit.Slow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Whatever befalls a group during maintenance, nobody leads a failover without an order. */
+@Slow
 final class MaintenanceTest {
 
   private static final long SEEDS = 150;

@@ -1,9 +1,10 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.server.replication.Node;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,10 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.server.replication.Node;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ final class ScriptsAtWorkTest {
 
   @ParameterizedTest
   @CsvSource({"false", "true"})
+  @NeedsRedis
   void onlyScriptsThatMayWriteWaitInAPause(boolean isOurs) throws Exception {
     String reading = "#!lua flags=no-writes\nreturn 1";
     try (Node server = isOurs ? Node.ours(folder) : Node.real(folder);
@@ -48,6 +51,7 @@ final class ScriptsAtWorkTest {
   }
 
   @Test
+  @NeedsRedis
   void effectsReachRedisAndTheAppendOnlyFileAlsoWhenTheScriptFails() throws Exception {
     String digest;
     try (Node ours = Node.ours(folder.resolve("ours"), "--appendonly", "yes");
@@ -71,6 +75,7 @@ final class ScriptsAtWorkTest {
   }
 
   @Test
+  @NeedsRedis
   void aSlowScriptInATransactionIsKilledAndTheMastersWritesWaitForThat() throws Exception {
     try (Node master = Node.real(folder.resolve("real"));
         Node ours = Node.ours(folder.resolve("ours"), "--lua-time-limit", "1");
@@ -131,6 +136,7 @@ final class ScriptsAtWorkTest {
   }
 
   @Test
+  @NeedsRedis
   void aScriptThatWaitedThroughASwitchoverDoesNotWrite() throws Exception {
     try (Node next = Node.real(folder.resolve("real"));
         Node ours = Node.ours(folder.resolve("ours"));
@@ -168,6 +174,7 @@ final class ScriptsAtWorkTest {
   }
 
   @Test
+  @NeedsRedis
   void aSlowScriptSeesAReplicaGo() throws Exception {
     String waits = "while not redis.call('info', 'replication'):find('connected_slaves:0') do end";
     try (Node ours = Node.ours(folder.resolve("ours"), "--lua-time-limit", "1");

@@ -1,8 +1,10 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sentinelha.server.RawClient;
+import io.sentinelha.server.replication.Node;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ final class TrackingTest {
       ON NOLOOP         | GET a; SET a 1; GET b      | SET b 1
       ON BCAST PREFIX a | PING                       | SET b 1; HSET ab f 1
       """)
+  @NeedsRedis
   void invalidationsAreThoseOfRedis(String mode, String reads, String writes) throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node real = Node.real(folder.resolve("real"))) {
@@ -46,6 +49,7 @@ final class TrackingTest {
   }
 
   @Test
+  @NeedsRedis
   void aFullSyncInvalidatesEverything() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node real = Node.real(folder.resolve("real"));

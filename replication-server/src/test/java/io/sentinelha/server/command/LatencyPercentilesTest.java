@@ -1,7 +1,8 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.server.replication.Node;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

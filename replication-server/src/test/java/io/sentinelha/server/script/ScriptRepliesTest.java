@@ -1,8 +1,10 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.server.replication.Node;
+import io.sentinelha.testkit.NeedsRedis;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The language and its libraries, script by script beside redis-server. */
+@NeedsRedis
 final class ScriptRepliesTest {
 
   private static Node ours;

@@ -1,7 +1,9 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.server.replication.Node;
+import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -12,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Functions can be called here, and reach those who follow us as the master has them. */
+@NeedsRedis
 final class FunctionsTest {
 
   @TempDir private Path folder;

@@ -1,7 +1,10 @@
-package io.sentinelha.server.replication;
+package io.sentinelha.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.server.replication.Node;
+import io.sentinelha.testkit.NeedsLinux;
+import io.sentinelha.testkit.NeedsRedis;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,6 +17,7 @@ final class MigrateTest {
   @TempDir private Path folder;
 
   @Test
+  @NeedsRedis
   void whatTheTargetRefusesStaysHereAndOnTheReplica() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node replica = Node.real(folder.resolve("replica"));
@@ -49,6 +53,7 @@ final class MigrateTest {
   }
 
   @Test
+  @NeedsLinux
   void theTargetSeesTheSourceAddress() throws Exception {
     try (Node ours = Node.ours(folder, "--bind-source-addr", "127.0.0.2");
         ServerSocket target = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
