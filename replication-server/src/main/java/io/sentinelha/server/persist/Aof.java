@@ -20,10 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes commands into the append-only file. They are written at the end of every turn, before the
- * replies of the turn leave. With {@code always} they are synced then, too, once for all clients of
- * the turn; who asked for a write that could not be made safe is cut off without a reply. With
- * {@code everysec} another thread syncs; while it does, writing waits, for two seconds at most.
+ * Appends write commands to the append-only file (AOF), at the end of each event loop iteration and
+ * before its replies are sent.
+ *
+ * <p>With {@code appendfsync always}, one fsync covers all clients of the iteration, and a client
+ * whose write could not be synced is disconnected without a reply. With {@code everysec}, a helper
+ * thread syncs, and writing is postponed for up to two seconds while it does.
  */
 final class Aof implements Propagation {
 
@@ -63,7 +65,7 @@ final class Aof implements Propagation {
     this.helper = helper;
   }
 
-  /** From here on everything goes into this file. What was written before must be safe. */
+  /** Switches to another file, or to none. The caller must have synced the previous one. */
   void use(@Nullable AppendFile next) {
     file = next;
     error = null;
@@ -78,7 +80,6 @@ final class Aof implements Propagation {
     return marks;
   }
 
-  /** Whom to tell when {@link #file} has changed. */
   void onChange(Runnable listener) {
     onChange = listener;
   }
@@ -92,7 +93,7 @@ final class Aof implements Propagation {
     return file != null && !paused;
   }
 
-  /** While commands are replayed they are not written. */
+  /** Suspends logging while the AOF is being replayed. */
   void pause(boolean on) {
     paused = on;
     database = NO_DATABASE;
@@ -101,7 +102,7 @@ final class Aof implements Propagation {
   @Override
   public void write(int db, int lastDb, byte[] bytes, int from, int length) {
     AppendFile to = file;
-    if (to == null || db == NO_DATABASE) { // Messages are for replicas; they are no data.
+    if (to == null || db == NO_DATABASE) { // PUBLISH goes to replicas only.
       return;
     }
     if (settings.timestamps.value() && engine.now() / 1000 > stampedSecond) {
@@ -132,7 +133,7 @@ final class Aof implements Propagation {
     return settings.appendSync.value().equals("always");
   }
 
-  /** At the end of a turn, and ten times a second. */
+  /** Writes buffered commands. Runs after each event loop iteration and every 100 ms. */
   void flush() {
     AppendFile to = file;
     if (to == null) {
@@ -152,7 +153,7 @@ final class Aof implements Propagation {
     }
   }
 
-  /** Hands what waits to the kernel, unless the file already reaches this replication offset. */
+  /** Writes buffered commands to the kernel, unless the file already covers this offset. */
   void writeUpTo(long offset) {
     AppendFile to = file;
     if (to != null && to.pending() > 0 && offset > writtenOffset) {
@@ -161,7 +162,7 @@ final class Aof implements Propagation {
     }
   }
 
-  /** Writes the position too, even if no command waits. */
+  /** Writes the replication position even if no command is buffered. */
   void markNow() {
     AppendFile to = file;
     if (to != null) {
@@ -175,7 +176,7 @@ final class Aof implements Propagation {
     return isAlways() && !settings.noSyncOnRewrite.value();
   }
 
-  /** Whether writing waits, because it would have to wait for a sync that is under way. */
+  /** Whether to postpone the write, because it would block on a running fsync. */
   private boolean mayDelay() {
     if (!syncing || !settings.appendSync.value().equals("everysec")) {
       return false;
@@ -220,8 +221,8 @@ final class Aof implements Propagation {
   }
 
   /**
-   * Syncs. After a failure nobody knows what the disk has, and trying again proves nothing: only a
-   * new base does.
+   * Runs fsync. After a failure the state of the file is unknown, and a successful retry proves
+   * nothing, so only a rewrite clears the error.
    */
   private void sync(AppendFile to, long size) {
     try {
@@ -248,7 +249,7 @@ final class Aof implements Propagation {
     }
   }
 
-  /** Writes and syncs everything, whatever the directive says. */
+  /** Writes and syncs everything, regardless of {@code appendfsync}. */
   void makeSafe() throws IOException {
     AppendFile to = file;
     if (to != null) {
@@ -258,23 +259,23 @@ final class Aof implements Propagation {
     }
   }
 
-  /** Why writing fails; null if it does not. */
+  /** The current write or fsync error, or null. */
   @Nullable String error() {
     return file == null ? null : error != null ? error : syncError;
   }
 
-  /** Whether writing fails, and more waits for it than should be kept in memory. */
+  /** Whether writes are failing and the buffer has outgrown its memory limit. */
   boolean isOverrun() {
     AppendFile to = file;
     return to != null && error != null && to.pending() > MOST_UNWRITTEN_BYTES;
   }
 
-  /** Whether what was written may have been lost, so that all must be written anew. */
+  /** Whether an fsync has failed, so that the file must be rewritten. */
   boolean needsRewrite() {
     return syncError != null;
   }
 
-  /** All was written anew. */
+  /** Clears the fsync error after a successful rewrite. */
   void rewritten() {
     syncError = null;
   }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of the append-only file and their manifest, with the names that Redis gives them. */
+/** Manages the files of a multi-part AOF and their manifest, using Redis's file names. */
 final class AofFiles {
 
   private static final Logger log = LoggerFactory.getLogger(AofFiles.class);
@@ -37,14 +37,14 @@ final class AofFiles {
     return path(settings.appendName.value() + ".manifest");
   }
 
-  /** Reads the manifest. A file of the time before there were manifests becomes the base. */
+  /** Reads the manifest. A single-file AOF from before Redis 7 becomes the base file. */
   void read() throws IOException {
     manifest = Manifest.read(manifestFile());
     Path old = settings.folder().resolve(settings.appendName.value());
     Path target = path(settings.appendName.value());
     Manifest.Part base = new Manifest.Part(settings.appendName.value(), 1, 'b');
     Manifest upgraded = Manifest.EMPTY.withBase(base, List.of());
-    // Redis writes the manifest first, and may have died before it moved the file.
+    // Redis writes the manifest first, and may have crashed before moving the file.
     boolean isBegun = manifest.equals(upgraded) && !Files.exists(target);
     if ((manifest.isEmpty() || isBegun) && Files.isRegularFile(old)) {
       log.info("{} becomes the base of an append-only file with a manifest", old);
@@ -66,14 +66,14 @@ final class AofFiles {
     }
   }
 
-  /** Makes another manifest the one that counts; the old one stays good until then. */
+  /** Replaces the manifest atomically. */
   void write(Manifest next) throws IOException {
     String name = settings.appendName.value() + ".manifest";
     NewFile.write(path("temp-" + name), manifestFile(), next.bytes());
     manifest = next;
   }
 
-  /** The next increment, which the manifest does not have yet. */
+  /** Names the next incremental file, without adding it to the manifest. */
   Manifest.Part nextIncrement() {
     long sequence = manifest.incrementSequence() + 1;
     return new Manifest.Part(
@@ -87,7 +87,7 @@ final class AofFiles {
   }
 
   Path temporaryBase() {
-    // A number of its own: the one before may have been given up, and not be removed yet.
+    // Use a unique name: the file of a cancelled rewrite may not be deleted yet.
     return path("temp-rewriteaof-" + ProcessHandle.current().pid() + "-" + ++temporaries + ".aof");
   }
 
@@ -95,14 +95,14 @@ final class AofFiles {
     return path("temp-" + settings.appendName.value() + ".incr");
   }
 
-  /** Deletes what the manifest calls history. */
+  /** Deletes the obsolete files, which the manifest marks as history. */
   void deleteHistory() throws IOException {
     if (manifest.history().isEmpty()) {
       return;
     }
     List<Manifest.Part> history = manifest.history();
     write(manifest.withoutHistory());
-    helper.execute(() -> history.forEach(this::delete)); // Large files take their time.
+    helper.execute(() -> history.forEach(this::delete)); // Deleting large files is slow.
   }
 
   private void delete(Manifest.Part part) {
@@ -113,13 +113,13 @@ final class AofFiles {
     }
   }
 
-  /** Bytes of a file; 0 if it is not there. */
+  /** The size of a file, or 0 if it does not exist. */
   long size(String name) throws IOException {
     Path file = path(name);
     return Files.exists(file) ? Files.size(file) : 0;
   }
 
-  /** Bytes of all files that count. */
+  /** The total size of the base and incremental files. */
   long size() throws IOException {
     long size = 0;
     if (manifest.base() != null) {

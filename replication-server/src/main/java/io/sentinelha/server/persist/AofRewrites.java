@@ -20,15 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the append-only file anew: a snapshot becomes the base, and commands since the cut go into
- * a new increment. What counts is said by the manifest alone, so every step may be the last one.
+ * Enables, disables and rewrites the AOF. A rewrite saves a snapshot as the new base file while
+ * later commands go to a new incremental file. Only the manifest defines which files are valid, so
+ * a crash at any step is safe.
  */
 final class AofRewrites {
 
   private static final Logger log = LoggerFactory.getLogger(AofRewrites.class);
   private static final long RETRY_MILLIS = 10_000;
 
-  /** To 43 minutes. */
+  /** Caps the retry backoff at 43 minutes. */
   private static final long MOST_DOUBLINGS = 8;
 
   private final Engine engine;
@@ -40,7 +41,9 @@ final class AofRewrites {
   private boolean running;
   private boolean scheduled;
 
-  /** The first rewrite after appendonly was turned on: nothing counts before it is done. */
+  /**
+   * Set from enabling the AOF until its first base is complete; the files are invalid until then.
+   */
   private boolean isFirst;
 
   private boolean failed;
@@ -51,7 +54,7 @@ final class AofRewrites {
   private long failuresInRow;
   private long baseSize;
 
-  /** Bytes of the increments before the one that is written to. */
+  /** The total size of the incremental files before the current one. */
   private long earlierIncrements;
 
   AofRewrites(
@@ -69,9 +72,9 @@ final class AofRewrites {
     this.files = files;
   }
 
-  // --- On and off ---
+  // --- Enabling and disabling ---
 
-  /** Goes on with the files that have been loaded, or begins with an empty data set. */
+  /** Continues the loaded AOF, or creates one for an empty data set. */
   void open() throws IOException {
     files.makeFolder();
     Manifest manifest = files.manifest();
@@ -107,7 +110,7 @@ final class AofRewrites {
 
   /** CONFIG SET appendonly yes. */
   void turnOn() throws IOException {
-    cancel(); // Its cut is in the past, and what came since is in no file.
+    cancel(); // No file has the writes since a running rewrite took its snapshot.
     openFirstIncrement();
     if (snapshots.isActive() || engine.isInTransaction()) {
       scheduled = true;
@@ -149,7 +152,7 @@ final class AofRewrites {
     aof.use(null);
   }
 
-  /** What was written cannot be gone on with, as when other data have come: all is written anew. */
+  /** Starts a new AOF, because the current one no longer matches the data, as after a full sync. */
   void restart() {
     turnOff();
     try {
@@ -165,7 +168,7 @@ final class AofRewrites {
     }
   }
 
-  /** Before what was written is read again. */
+  /** Flushes the AOF before DEBUG LOADAOF reads it. */
   void flushForLoading() {
     try {
       aof.makeSafe();
@@ -174,12 +177,11 @@ final class AofRewrites {
     }
   }
 
-  /** While commands are replayed they are not written. */
   void pause(boolean on) {
     aof.pause(on);
   }
 
-  /** Whether a start would find the files of before, without what is appended now. */
+  /** Whether a restart would still load the old files, without the commands appended now. */
   boolean awaitsFirstBase() {
     return isFirst;
   }
@@ -238,7 +240,7 @@ final class AofRewrites {
     return true;
   }
 
-  /** From here on commands go into another file, which follows the one so far. */
+  /** Switches logging to a new incremental file, and adds that file to the manifest. */
   private Manifest.Part beginIncrement() throws IOException {
     AppendFile before = aof.file();
     Manifest.Part increment = files.nextIncrement();
@@ -259,7 +261,7 @@ final class AofRewrites {
     return increment;
   }
 
-  /** Until the first base is done only what came after its cut is of use. */
+  /** Discards the logged commands, which the snapshot about to be taken will contain. */
   private void restartFirstIncrement() throws IOException {
     AppendFile file = aof.file();
     if (file != null) {
@@ -302,7 +304,7 @@ final class AofRewrites {
     } else if (increment != null) {
       next = next.withBase(base, List.of(increment));
     } else {
-      // Append-only is off: the rewrite was asked for all the same, and the old files stay behind.
+      // BGREWRITEAOF with appendonly off: the base is the only valid file.
       next = next.withBase(base, List.of());
     }
     files.write(next);
@@ -321,7 +323,7 @@ final class AofRewrites {
     failedMillis = engine.clock().millis();
   }
 
-  /** Ten times a second. */
+  /** Starts a scheduled or automatic rewrite when it is due. Runs every 100 ms. */
   void cron() {
     if (engine.isReplica() && aof.isOverrun()) { // A master refuses writes instead.
       log.error(
@@ -337,7 +339,7 @@ final class AofRewrites {
     }
   }
 
-  /** Unless it is the first, each attempt leaves one more increment in the manifest. */
+  /** Backs off because each failed rewrite, except the initial one, leaves an incremental file. */
   private long retryMillis() {
     long doublings = isFirst ? 0 : Math.min(MOST_DOUBLINGS, failuresInRow - 1);
     return RETRY_MILLIS << doublings;
@@ -362,7 +364,7 @@ final class AofRewrites {
     return baseSize + earlierIncrements + (file == null ? 0 : file.size());
   }
 
-  /** Before the end; null if nothing speaks against it. */
+  /** Syncs the AOF for a shutdown. Returns the reason why the server must not stop, or null. */
   @Nullable String beforeEnd(boolean force) {
     if (isFirst && isOn() && !force) {
       return "Writing initial AOF, can't exit";

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What dumps of this server have in common. */
+/** Creates the encoders and RDB auxiliary fields for a snapshot of this server. */
 final class Dumps {
 
   private final Engine engine;
@@ -25,7 +25,7 @@ final class Dumps {
 
   final Libraries functions;
 
-  /** Where in the stream of replication the data are. */
+  /** Supplies the current replication position. */
   Supplier<@Nullable StreamPosition> position = () -> null;
 
   Dumps(Engine engine, PersistenceSettings settings) {
@@ -34,7 +34,7 @@ final class Dumps {
     this.functions = engine.databases().libraries();
   }
 
-  /** What is said about a dump that is made now. */
+  /** The auxiliary fields for an RDB file that starts now. */
   Map<String, String> notes(boolean isBase) {
     Map<String, String> notes = new LinkedHashMap<>();
     notes.put("redis-ver", Engine.REDIS_VERSION);
@@ -49,7 +49,7 @@ final class Dumps {
     return notes;
   }
 
-  /** Encodes the data as they are now. */
+  /** Returns a factory for an RDB encoder of the current data. */
   Function<RdbOutput.Sink, SnapshotEncoder> encoder(Map<String, String> notes) {
     List<Cut> cuts = Cut.of(engine);
     List<byte[]> sources = functions.sources();
@@ -61,13 +61,13 @@ final class Dumps {
         new DumpEncoder(new RdbOutput(sink, compresses, sums), notes, sources, cuts, access, now);
   }
 
-  /** Encodes them as commands that make the same data. */
+  /** Returns a factory for an encoder that writes the data as commands. */
   Function<RdbOutput.Sink, SnapshotEncoder> commands() {
     List<byte[]> sources = functions.sources();
     return sink -> new CommandEncoder(sink, sources);
   }
 
-  /** As Redis: only if keys are evicted by it. */
+  /** As in Redis, LRU/LFU data is saved only if the eviction policy uses it. */
   private boolean writesAccess() {
     Setting policy = engine.settings().find("maxmemory-policy");
     return policy != null && policy.get().matches(".*(lru|lrm|lfu)");

@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Data on disk, as a family of commands: SAVE and BGSAVE, the append-only file, loading at the
- * start. {@link #open} follows once the settings have been read, before anybody is served.
+ * The entry point to persistence: registers SAVE, BGSAVE and the AOF, loads the data at start-up,
+ * and provides snapshots and durability to replication. Call {@link #open} after the settings are
+ * applied and before clients are served.
  */
 public final class Persistence implements CommandFamily {
 
@@ -51,10 +52,10 @@ public final class Persistence implements CommandFamily {
   private static final CommandError NOT_ENDED =
       CommandError.of("ERR Errors trying to SHUTDOWN. Check logs.");
 
-  /** What the names of files have in common that a master's data are written to first. */
+  /** The name prefix of temporary files that receive a master's RDB. */
   private static final String SPOOL = "temp-master-";
 
-  /** Whether a file is safe is asked so often. */
+  /** How often to poll whether a received RDB file has been synced. */
   private static final long LOOK_MILLIS = 5;
 
   public static final String VOLATILE = "none";
@@ -68,10 +69,10 @@ public final class Persistence implements CommandFamily {
   private @Nullable Progress aside;
   private long spools;
 
-  /** The last one whose data became ours. */
+  /** The file of the most recent full sync. */
   private @Nullable Spool installed;
 
-  /** What needs an engine. */
+  /** The components that are created at registration, when the engine is available. */
   private record Parts(
       Engine engine,
       Snapshots snapshots,
@@ -82,10 +83,10 @@ public final class Persistence implements CommandFamily {
       Recoveries recoveries) {}
 
   /**
-   * The family.
+   * Creates the command family.
    *
-   * @param snapshotHelper a thread that encodes, writes and reads files; it may wait for long
-   * @param syncHelper another one, for the append-only file
+   * @param snapshotHelper a thread that encodes, writes and reads files, and may block for long
+   * @param syncHelper a separate thread for AOF fsyncs
    */
   public Persistence(Executor snapshotHelper, Executor syncHelper) {
     this.snapshotHelper = snapshotHelper;
@@ -138,20 +139,20 @@ public final class Persistence implements CommandFamily {
   }
 
   /**
-   * Looks for data to load. If there are none, everything is ready when it returns.
+   * Looks for data files. If there are none, the server is ready when this returns.
    *
-   * @return whether {@link #load} must follow; nobody gets at the data before it is done
+   * @return whether {@link #load} must follow; clients get LOADING until it completes
    */
   public boolean open() throws IOException {
     return parts().recoveries().open();
   }
 
-  /** Loads, in the background of the engine's thread. If that fails, the server ends. */
+  /** Starts loading in slices on the engine's thread. A failure stops the server. */
   public void load() {
     parts().recoveries().load();
   }
 
-  /** Runs something once the data of the start is loaded; from any thread. */
+  /** Runs a task once the initial load is complete. Thread-safe. */
   public void whenLoaded(Runnable task) {
     parts().recoveries().whenLoaded(task);
   }
@@ -163,13 +164,12 @@ public final class Persistence implements CommandFamily {
   }
 
   /**
-   * Begins to read the dump of a master beside the data that are served; {@link #install} makes
-   * them the data.
+   * Starts loading a master's RDB into separate databases while the current data is still served.
+   * {@link #install} then switches over.
    *
-   * @param in the dump as it arrives
-   * @param size of it; {@link Long#MAX_VALUE} if that is not known
-   * @param spools whether it is written to a file as well, which becomes our dump
-   * @param helper a thread that has nothing else to do
+   * @param size the RDB size, or {@link Long#MAX_VALUE} if unknown
+   * @param spools whether to also write it to a file, which becomes this server's RDB file
+   * @param helper a thread dedicated to this load
    */
   public SideLoad loadAside(
       InputStream in, long size, boolean spools, Executor helper, SideLoad.Listener listener) {
@@ -186,11 +186,11 @@ public final class Persistence implements CommandFamily {
   }
 
   /**
-   * Serves what was read aside from now on. What is on disk follows.
+   * Replaces the data with that of a completed full sync, and updates the files to match.
    *
-   * @param deletesFile whether the dump goes, if nothing else of the data is on disk either
-   * @param adoptHistory runs between the old files and the new ones: the old must not be marked
-   *     with the position of the new data
+   * @param deletesFile whether to delete the received RDB if persistence is disabled
+   * @param adoptHistory runs after the old AOF is closed and before the new one starts, so that the
+   *     old one is not marked with the new replication position
    */
   public void install(SideLoad load, boolean deletesFile, Runnable adoptHistory) {
     Parts all = parts();
@@ -209,7 +209,7 @@ public final class Persistence implements CommandFamily {
     keep(load, deletesFile);
   }
 
-  /** The file that a dump came in is the newest dump there is, as soon as it is safe. */
+  /** Makes the received file this server's RDB file as soon as it is synced. */
   private void keep(SideLoad load, boolean deletesFile) {
     Spool file = load.file();
     if (file == null) {
@@ -229,9 +229,9 @@ public final class Persistence implements CommandFamily {
       case GROWING -> lookAgain(load, file, saves, changes);
       case SAFE -> {
         if (file != installed || saves != parts().saves().number()) {
-          load.deleteFile(); // There is a newer one.
+          load.deleteFile(); // A newer RDB file exists.
         } else if (parts().saves().isRunning()) {
-          lookAgain(load, file, saves, changes); // There may soon be.
+          lookAgain(load, file, saves, changes); // The running save may supersede it.
         } else {
           keepNow(load, file.path(), changes);
         }
@@ -259,7 +259,7 @@ public final class Persistence implements CommandFamily {
     }
   }
 
-  /** The engine's thread has done its last work: nothing that was written is to be lost. */
+  /** Cancels any save and syncs the AOF. The last task on the engine's thread. */
   public void close() {
     parts().saves().cancel();
     if (parts().rewrites().isOn()) {
@@ -269,17 +269,16 @@ public final class Persistence implements CommandFamily {
 
   // --- For replication ---
 
-  /** Where files are kept. */
   public Path folder() {
     return settings.folder();
   }
 
-  /** Whether writes go to an append-only file; a dump alone may be of any age. */
+  /** Whether the AOF is enabled. An RDB file alone may be arbitrarily old. */
   public boolean isAppendOnly() {
     return settings.appendOnly.value();
   }
 
-  /** Writes up to a replication offset; false if appendonly is on and the files still lack data. */
+  /** Writes the AOF up to a replication offset. Returns false if it is enabled but incomplete. */
   public boolean catchUp(long offset) {
     Parts all = parts();
     all.aof().writeUpTo(offset);
@@ -300,7 +299,7 @@ public final class Persistence implements CommandFamily {
     return parts().aof().syncsEveryWrite() ? SURVIVES_REBOOT : thisBoot;
   }
 
-  /** Whether the data just loaded are complete, if they were written with this durability. */
+  /** Whether the loaded data has all acknowledged writes, given the durability they had. */
   public boolean hasKept(String durability) {
     return isAppendOnly()
         && !durability.equals(VOLATILE)
@@ -311,7 +310,7 @@ public final class Persistence implements CommandFamily {
     try {
       return "process:" + Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     } catch (IOException notLinux) {
-      return VOLATILE; // A reboot cannot be told from a restart.
+      return VOLATILE; // Without a boot ID, a reboot looks like a process restart.
     }
   }
 
@@ -324,15 +323,15 @@ public final class Persistence implements CommandFamily {
     }
   }
 
-  /** Whether a snapshot may begin: there is one at a time. */
+  /** Whether a snapshot can start now. Only one runs at a time. */
   public boolean maySnapshot() {
     return !parts().snapshots().isActive() && !parts().recoveries().isLoading();
   }
 
   /**
-   * Begins a snapshot of the data as they are now, as a dump for others.
+   * Starts an RDB snapshot for replicas.
    *
-   * @throws IOException if it cannot begin
+   * @throws IOException if another snapshot or a load is in progress
    */
   public void snapshot(SnapshotOutput output, Snapshots.Listener whenOver) throws IOException {
     Parts all = parts();
@@ -350,7 +349,7 @@ public final class Persistence implements CommandFamily {
             });
   }
 
-  /** Gives up the snapshot that {@link #snapshot} began, if it is not over. */
+  /** Cancels the snapshot started by {@link #snapshot}, if it is still running. */
   public void giveUpSnapshot() {
     if (parts().saves().othersSave()) {
       parts().snapshots().cancel();
@@ -358,13 +357,13 @@ public final class Persistence implements CommandFamily {
     }
   }
 
-  /** Says where in the stream of replication the data are; null if no stream is counted. */
+  /** Sets the source of the replication position, which supplies null if there is none. */
   public void position(Supplier<@Nullable StreamPosition> source) {
     parts().dumps().position = source;
     parts().aof().marks().source(source);
   }
 
-  /** Whom to tell what was found when the data were loaded at the start. */
+  /** Sets the listener for the initial load. */
   public void onLoad(LoadListener listener) {
     parts().recoveries().listener(listener);
   }
@@ -372,7 +371,7 @@ public final class Persistence implements CommandFamily {
   private void switchAof() {
     Parts all = parts();
     if (!all.recoveries().isOpen()) {
-      return; // The settings are being read; open() looks at them.
+      return; // Still reading the configuration; open() applies the value.
     }
     boolean wanted = settings.appendOnly.value();
     if (all.recoveries().isLoading()) {

@@ -8,7 +8,7 @@ import io.sentinelha.server.persist.snapshot.KeyDelay;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The directives about files of data. */
+/** The RDB and AOF configuration directives. */
 final class PersistenceSettings {
   final SavePoints save = new SavePoints();
   final TextSetting dir = TextSetting.phrase("dir", folder(""), PersistenceSettings::folder);

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loading of what is on disk: at the start, and for DEBUG. */
+/** Loads the RDB file or the AOF, at start-up and for DEBUG RELOAD and DEBUG LOADAOF. */
 final class Recoveries {
 
   private static final Logger log = LoggerFactory.getLogger(Recoveries.class);
@@ -53,10 +53,10 @@ final class Recoveries {
   private LoadListener listener = LoadListener.NONE;
   private Consumer<Boolean> onLoading = yes -> {};
 
-  /** Of the dump that is loaded at the start. */
+  /** The loader of the RDB file during start-up. */
   private @Nullable Loader starting;
 
-  /** Of the append-only file that was read last. */
+  /** The replication position marks of the most recently read AOF. */
   private StreamMarks.Reader marks = new StreamMarks.Reader();
 
   private boolean open;
@@ -84,7 +84,6 @@ final class Recoveries {
     return progress;
   }
 
-  /** Whom to tell when {@link #isLoading} changes. */
   void onLoading(Consumer<Boolean> listener) {
     onLoading = listener;
   }
@@ -101,7 +100,7 @@ final class Recoveries {
     return progress.isActive();
   }
 
-  /** Whether the start has got so far that changes of settings take effect at once. */
+  /** Whether start-up has progressed far enough for setting changes to apply immediately. */
   boolean isOpen() {
     return open;
   }
@@ -130,7 +129,8 @@ final class Recoveries {
     if (something) {
       begin(bytes);
     } else {
-      listener.foundNothing(); // First, or a restart could take new, empty files for intact ones.
+      // Before creating the AOF, or a restart could mistake the new, empty files for intact data.
+      listener.foundNothing();
       if (settings.appendOnly.value()) {
         rewrites.open();
       }
@@ -139,7 +139,6 @@ final class Recoveries {
     return something;
   }
 
-  /** Whom to tell what the dump said that was loaded at the start. */
   void listener(LoadListener other) {
     listener = other;
   }
@@ -179,7 +178,7 @@ final class Recoveries {
       end();
       if (settings.appendOnly.value()) {
         long errors = engine.stats().unexpectedErrors;
-        engine.resetStats(); // Nobody has asked for what was replayed.
+        engine.resetStats(); // Replayed commands are not client traffic.
         engine.stats().unexpectedErrors = errors;
         rewrites.open();
         listener.loaded(marks.end());

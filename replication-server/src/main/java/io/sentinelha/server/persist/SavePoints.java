@@ -5,16 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The directive {@code save}: after how many changes in how many seconds data are saved by
- * themselves. The first line of a file replaces what holds by default; an empty one removes all.
+ * The {@code save} directive: the thresholds of time and changes that trigger a background save.
+ * The first line in a configuration file replaces the defaults; an empty value removes all points.
  */
 final class SavePoints extends Setting {
 
   /**
-   * When to save.
-   *
-   * @param seconds since the last save; positive
-   * @param changes since then, at least; not negative
+   * Triggers a save once both the time and the number of changes since the last save are reached.
    */
   record Point(long seconds, long changes) {}
 
@@ -45,7 +42,7 @@ final class SavePoints extends Setting {
     return String.join(" ", points.stream().map(p -> p.seconds() + " " + p.changes()).toList());
   }
 
-  /** One for each point: Redis 6 reads several in one pair of quotes as none. */
+  /** One line per point, because Redis 6 ignores several points inside one quoted value. */
   @Override
   public List<String> lines() {
     return points.isEmpty()

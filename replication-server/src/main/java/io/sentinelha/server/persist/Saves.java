@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Dump files: SAVE, BGSAVE, saving by itself, and before the end. */
+/** Writes the RDB file: for SAVE and BGSAVE, at save points, and at shutdown. */
 final class Saves {
 
   private static final Logger log = LoggerFactory.getLogger(Saves.class);
@@ -25,7 +25,7 @@ final class Saves {
           "ERR Another child process is active (AOF?): can't BGSAVE right now. Use BGSAVE SCHEDULE"
               + " in order to schedule a BGSAVE whenever possible.");
 
-  /** After a failure it is tried again so much later. */
+  /** The delay before a failed background save is retried. */
   private static final long RETRY_MILLIS = 5_000;
 
   private final Engine engine;
@@ -95,7 +95,7 @@ final class Saves {
 
   // --- Saving ---
 
-  /** Returns whether it worked; if not, the reason is in the log. */
+  /** Saves synchronously. On failure, logs the reason and returns false. */
   boolean saveNow() {
     try {
       snapshots.writeNow(dumps.encoder(dumps.notes(false)), open());
@@ -109,7 +109,7 @@ final class Saves {
   }
 
   private NewFile open() throws IOException {
-    // A number of its own: the one before may have been given up, and not be removed yet.
+    // Use a unique name: the file of a cancelled save may not be deleted yet.
     String name = "temp-" + ProcessHandle.current().pid() + "-" + ++files + ".rdb";
     Path temporary = settings.folder().resolve(name);
     return NewFile.open(temporary, settings.dump(), settings.syncDump.value());
@@ -153,27 +153,22 @@ final class Saves {
     count++;
   }
 
-  /** Whether one is being made in the background. */
   boolean isRunning() {
     return running;
   }
 
-  /** How many there have been; another one does not count before it is complete. */
+  /** The number of completed saves. */
   long number() {
     return count;
   }
 
-  /**
-   * A dump that a master sent is in the place of ours.
-   *
-   * @param changes that it has
-   */
+  /** Records that a master's RDB, which covers this many changes, has replaced the RDB file. */
   void received(long changes) {
     engine.changesSaved(changes);
     lastSaveMillis = engine.clock().millis();
   }
 
-  /** Gives up what is being saved in the background. */
+  /** Cancels the background save, if any. */
   void cancel() {
     if (running) {
       snapshots.cancel();
@@ -181,7 +176,7 @@ final class Saves {
     }
   }
 
-  /** A snapshot is being made for replicas: shown as one of ours, as in Redis. */
+  /** Records that a snapshot for replicas is running. As in Redis, INFO shows it as a BGSAVE. */
   void othersSave(boolean on) {
     othersSave = on;
   }
@@ -190,7 +185,7 @@ final class Saves {
     return othersSave;
   }
 
-  /** Ten times a second. */
+  /** Starts a scheduled or automatic save when it is due. Runs every 100 ms. */
   void cron() {
     if (snapshots.isActive() || engine.keys().isLoading()) {
       return;
@@ -212,9 +207,7 @@ final class Saves {
     }
   }
 
-  /**
-   * After FLUSHALL: what is being saved is of no use any more, and the file shall not come back.
-   */
+  /** After FLUSHALL, cancels any save and overwrites the file, so that the data cannot return. */
   void flushedAll() {
     cancel();
     if (!settings.save.points().isEmpty() && !engine.keys().isLoading()) {
@@ -222,14 +215,14 @@ final class Saves {
     }
   }
 
-  /** Before the end. */
+  /** Saves for a shutdown if required. Returns false if that fails. */
   boolean beforeEnd(EndStep.Wish wish) {
     cancel();
     boolean wanted = wish.save() || (!wish.noSave() && !settings.save.points().isEmpty());
     return !wanted || engine.keys().isLoading() || saveNow();
   }
 
-  /** Whether data may not be changed, because they cannot be saved. */
+  /** Whether {@code stop-writes-on-bgsave-error} currently blocks writes. */
   boolean refusesWrites() {
     return failed && settings.stopOnError.value() && !settings.save.points().isEmpty();
   }
@@ -239,12 +232,11 @@ final class Saves {
     onChange.run();
   }
 
-  /** Whether the last one did not work. */
+  /** Whether the last save failed. */
   boolean hasFailed() {
     return failed;
   }
 
-  /** Whom to tell when {@link #hasFailed} may have changed. */
   void onChange(Runnable listener) {
     onChange = listener;
   }

@@ -1,9 +1,6 @@
 /**
- * Data on disk: snapshots without fork, dump files, the append-only file, loading at the start.
- * Runs on the thread of the engine but for what may wait, which helper threads do: encoding,
- * writing, syncing, reading.
- *
- * <p>Uses {@code engine}, {@code rdb} and {@code store}.
+ * Persistence: RDB files, the append-only file (AOF), snapshots without fork, and loading. Runs on
+ * the engine's thread, and leaves slow encoding and disk I/O to helper threads.
  */
 @NullMarked
 package io.sentinelha.server.persist;

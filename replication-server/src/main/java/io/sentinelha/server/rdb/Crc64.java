@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * The checksum of dumps: CRC-64 with the polynomial of Jones, reflected, from 0 and without a final
- * exclusive-or. Eight bytes per step, with a table for each.
+ * The RDB checksum: CRC-64 with the Jones polynomial, reflected, with initial value 0 and no final
+ * XOR. Uses slicing-by-8.
  */
 public final class Crc64 {
 
@@ -35,7 +35,7 @@ public final class Crc64 {
     return tables;
   }
 
-  /** The checksum of what had the checksum {@code before}, followed by these bytes. */
+  /** Extends the checksum {@code before} with more bytes. */
   public static long update(long before, byte[] bytes, int from, int length) {
     long crc = before;
     int at = from;

@@ -13,8 +13,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single value as DUMP gives it and RESTORE takes it: form, value, version of the format (2
- * bytes), checksum (8).
+ * Encodes and decodes the payload of DUMP and RESTORE: type, value, RDB version (2 bytes), checksum
+ * (8 bytes).
  */
 public final class DumpPayload {
 
@@ -23,15 +23,16 @@ public final class DumpPayload {
   private DumpPayload() {}
 
   /**
-   * The value of an item.
+   * Serializes an item's value.
    *
-   * @param needs is told how much of the heap the next step takes, and may throw
+   * @param needs receives the heap size that the next step needs, and may throw to abort
    */
   public static byte[] of(Object item, boolean compresses, LongConsumer needs) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbOutput.Sink sink =
         (more, from, length) -> {
-          needs.accept(2 * ((long) bytes.size() + length)); // It doubles, and is copied in the end.
+          // The buffer doubles, and is copied at the end.
+          needs.accept(2 * ((long) bytes.size() + length));
           bytes.write(more, from, length);
         };
     RdbOutput out = RdbOutput.small(sink, compresses);
@@ -53,7 +54,7 @@ public final class DumpPayload {
     return bytes.toByteArray();
   }
 
-  /** As FUNCTION DUMP gives them. */
+  /** Serializes function libraries for FUNCTION DUMP. */
   public static byte[] ofLibraries(List<byte[]> sources) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     RdbOutput out = RdbOutput.small(bytes::write, true);
@@ -76,7 +77,7 @@ public final class DumpPayload {
     out.flush();
   }
 
-  /** Whether version and checksum of a payload are right. */
+  /** Whether a payload has a supported version and a correct checksum. */
   public static boolean isIntact(Slice payload) {
     int sum = payload.start() + payload.length() - 8;
     if (payload.length() < FOOTER) {
@@ -93,9 +94,9 @@ public final class DumpPayload {
   }
 
   /**
-   * The sources of libraries of functions, in a payload as FUNCTION DUMP gives it.
+   * Returns the library sources in a FUNCTION DUMP payload.
    *
-   * @throws RdbException if it is damaged
+   * @throws RdbException if the payload is corrupt
    */
   public static List<byte[]> libraries(Slice payload) throws IOException {
     RdbInput in =
@@ -111,11 +112,11 @@ public final class DumpPayload {
   }
 
   /**
-   * The item that a payload makes, under a key.
+   * Deserializes a payload into an item with the given key.
    *
-   * @param unpacks is told the length of each compressed string beforehand, and may throw
-   * @return null if it is a value without elements
-   * @throws RdbException if it is damaged
+   * @param unpacks receives the length of each string before it is decompressed, and may throw
+   * @return null if the value is an empty collection
+   * @throws RdbException if the payload is corrupt
    */
   public static @Nullable Object item(
       Slice payload, Slice key, long expireAt, Forms forms, LongConsumer unpacks)

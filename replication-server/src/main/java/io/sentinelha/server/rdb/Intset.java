@@ -2,7 +2,7 @@ package io.sentinelha.server.rdb;
 
 import java.io.IOException;
 
-/** A set of whole numbers: width of one (4 bytes), count (4), the numbers in ascending order. */
+/** Iterates over a serialized intset: element width (4 bytes), count (4), ascending integers. */
 final class Intset extends Packed {
 
   private static final int HEADER = 8;

@@ -1,16 +1,16 @@
 package io.sentinelha.server.rdb;
 
 /**
- * What a reader accepts.
+ * Size limits for reading RDB data.
  *
- * @param longestString bytes of a string, unpacked
+ * @param longestString the maximum uncompressed length of a string, in bytes
  */
 public record Limits(int longestString) {
 
-  /** For what a client brings. */
+  /** For payloads sent by clients. */
   public static final Limits DEFAULT = new Limits(512 << 20);
 
-  /** For files and masters: the most that {@code proto-max-bulk-len} can allow. */
+  /** For files and full syncs: the highest allowed {@code proto-max-bulk-len}. */
   public static final Limits SAVED = new Limits(1 << 30);
 
   public Limits {

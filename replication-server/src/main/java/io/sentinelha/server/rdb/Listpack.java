@@ -3,7 +3,7 @@ package io.sentinelha.server.rdb;
 import io.sentinelha.server.store.packed.PackedEntry;
 import java.io.IOException;
 
-/** A listpack: length (4 bytes), count (2), elements, 0xFF. */
+/** Iterates over a serialized listpack: length (4 bytes), count (2), elements, 0xFF. */
 final class Listpack extends Packed {
 
   Listpack(RdbInput in) throws IOException {

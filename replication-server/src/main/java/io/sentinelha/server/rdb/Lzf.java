@@ -3,9 +3,11 @@ package io.sentinelha.server.rdb;
 import java.util.Arrays;
 
 /**
- * LZF compression. A control byte below 32 announces that many literals and one more; any other has
- * a run length in its upper three bits (7: another byte adds to it), plus 2, and the upper five
- * bits of how far back the run is found, minus 1, whose lower eight follow.
+ * LZF compression, as used for RDB strings. An instance is reusable but not thread-safe.
+ *
+ * <p>A control byte n below 32 precedes n + 1 literals. Any other starts a back reference: its
+ * upper three bits are the length minus 2 (7 means that the next byte is added), and its lower five
+ * bits with the following byte are the distance minus 1.
  */
 public final class Lzf {
 
@@ -14,25 +16,20 @@ public final class Lzf {
   private static final int MAX_DISTANCE = 1 << 13;
   private static final int MAX_RUN = 264;
 
-  /**
-   * A run of {@link #MAX_RUN} takes three bytes: nothing unpacks to more than this times its size.
-   */
+  /** The highest compression ratio: a run of {@link #MAX_RUN} bytes takes three. */
   static final int MAX_RATIO = MAX_RUN / 3;
 
-  /** Where three bytes with some hash stood last, plus 1 and the base of this run. */
+  /** By hash of three bytes: their last position, plus 1, plus the {@code base} of that call. */
   private final int[] seen = new int[1 << HASH_BITS];
 
   private int base;
 
-  /** A compressor, to be used by one thread again and again. */
   public Lzf() {}
 
   /**
-   * Compresses.
+   * Compresses into {@code to}.
    *
-   * @param most bytes that the result may have
-   * @param to gets the result
-   * @return the length of the result; 0 if it would be longer than {@code most}
+   * @return the compressed length, or 0 if it would exceed {@code most}
    */
   public int compress(byte[] in, int from, int length, byte[] to, int most) {
     if (length < 4 || most < 4) {
@@ -43,7 +40,7 @@ public final class Lzf {
       base = 0;
     }
     int origin = base - from;
-    base += length; // What is remembered of this text is of no use for the next.
+    base += length; // Invalidates this call's entries for the next call without clearing the table.
     int end = from + length;
     int at = from;
     int out = 1;
@@ -127,16 +124,12 @@ public final class Lzf {
     return run;
   }
 
-  /**
-   * Unpacks.
-   *
-   * @return whether it was sound and filled {@code to} exactly
-   */
+  /** Decompresses into {@code to}. Returns whether the input was valid and filled it exactly. */
   public static boolean decompress(byte[] in, int from, int length, byte[] to) {
     return decompress(in, from, length, to, to.length);
   }
 
-  /** As {@link #decompress(byte[], int, int, byte[])}, for so many bytes at the front of it. */
+  /** Like {@link #decompress(byte[], int, int, byte[])}, but fills only {@code size} bytes. */
   static boolean decompress(byte[] in, int from, int length, byte[] to, int size) {
     int at = from;
     int end = from + length;
@@ -168,7 +161,7 @@ public final class Lzf {
       if (earlier < 0 || run > size - out) {
         return false;
       }
-      for (int i = 0; i < run; i++) { // Byte by byte: a run may overlap with what it repeats.
+      for (int i = 0; i < run; i++) { // Byte by byte, because source and destination may overlap.
         to[out++] = to[earlier++];
       }
     }

@@ -8,8 +8,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Goes through the elements of a packed value. The first thing that is wrong ends it; what was seen
- * before is sound.
+ * A validating cursor over the elements of a compact encoding: listpack, ziplist, intset or zipmap.
+ * It throws at the first corrupt element.
  */
 abstract class Packed {
 
@@ -31,21 +31,16 @@ abstract class Packed {
   private int start;
   private int length;
 
-  /**
-   * A cursor before the first element.
-   *
-   * @param offset where in the input the value stands, for error messages
-   */
   Packed(String kind, long offset, byte[] bytes) {
     this.kind = kind;
     this.bytes = bytes;
     this.offset = offset;
   }
 
-  /** Goes to the next element; false behind the last. */
+  /** Advances to the next element. Returns false after the last. */
   abstract boolean next() throws RdbException;
 
-  /** Goes to the next element, which must be there. */
+  /** Advances to the next element, and throws if there is none. */
   final void require() throws RdbException {
     if (!next()) {
       throw corrupt("an element is missing");
@@ -63,19 +58,18 @@ abstract class Packed {
     length = count;
   }
 
-  /** The element as text; good until the next step. */
+  /** The current element as text; valid until the cursor advances. */
   final Slice text() {
     return isNumber
         ? new Slice(scratch, 0, Numbers.write(scratch, 0, number))
         : new Slice(bytes, start, length);
   }
 
-  /** A copy of the element's text. */
   final byte[] copy() {
     return text().toArray();
   }
 
-  /** The element, which must be a whole number. */
+  /** The current element, which must be an integer. */
   final long number() throws RdbException {
     if (isNumber) {
       return number;
@@ -86,7 +80,7 @@ abstract class Packed {
     return Numbers.parse(bytes, start, length, CommandError.NOT_AN_INTEGER);
   }
 
-  /** The element, which must be a score. */
+  /** The current element, which must be a sorted set score. */
   final double score() throws RdbException {
     return isNumber ? number : Scores.parse(bytes, start, length, this::corrupt);
   }
@@ -96,7 +90,7 @@ abstract class Packed {
         "damaged " + kind + ", byte " + at + ": " + what + ", in the value", offset);
   }
 
-  /** So many bytes must follow before the end mark. */
+  /** Throws unless {@code count} bytes remain before the terminator. */
   final void need(long count) throws RdbException {
     if (count > bytes.length - 1L - at) {
       throw corrupt("an element reaches behind the end");

@@ -2,7 +2,7 @@ package io.sentinelha.server.rdb;
 
 import java.io.IOException;
 
-/** Bytes that are no dump, or one that cannot be used here. */
+/** Signals RDB data that is corrupt or uses an unsupported feature. */
 public final class RdbException extends IOException {
 
   private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class RdbException extends IOException {
     this.offset = offset;
   }
 
-  /** Where in the input it was noticed; inside of a packed value, where that value begins. */
+  /** The input offset of the error. For a compact encoding, the offset where the value starts. */
   public long offset() {
     return offset;
   }

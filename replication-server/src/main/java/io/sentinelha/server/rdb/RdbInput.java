@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * Reads the numbers and strings of a dump, counts and checks. Memory for a string is taken as its
- * bytes arrive, or at once if the input is known to be long enough.
+ * Reads the primitives of the RDB format (lengths, numbers, strings) and computes the checksum. If
+ * the input size is unknown, memory for a string is allocated only as its bytes arrive.
  */
 public final class RdbInput {
 
@@ -19,7 +19,7 @@ public final class RdbInput {
   private static final int STEP = 1 << 20;
   private static final int FIRST_SPECIAL = 0xc0;
 
-  /** Of a run that begins before there is much to repeat. */
+  /** Tolerance in the check of the compression ratio: one maximal LZF run. */
   private static final int MAX_SLACK = 264;
 
   private static final VarHandle INTS =
@@ -30,19 +30,19 @@ public final class RdbInput {
   private final InputStream in;
   private final Limits limits;
 
-  /** Bytes of the whole input; {@link Long#MAX_VALUE} if nobody knows. */
+  /** The total input size, or {@link Long#MAX_VALUE} if unknown. */
   private final long size;
 
   private final byte[] buffer;
   private int at;
   private int end;
 
-  /** Of the byte at index 0 of the buffer. */
+  /** The input offset of {@code buffer[0]}. */
   private long offset;
 
   private long checksum;
 
-  /** Up to where in the buffer the checksum goes. */
+  /** The buffer index up to which the checksum is computed. */
   private int summed;
 
   private LongConsumer unpacks = length -> {};
@@ -58,36 +58,31 @@ public final class RdbInput {
     this.limits = limits;
   }
 
-  /**
-   * Reads a stream.
-   *
-   * @param size of all that is in it; {@link Long#MAX_VALUE} if that is unknown
-   */
+  /** Reads a stream of {@code size} bytes; {@link Long#MAX_VALUE} means unknown. */
   public static RdbInput of(InputStream in, long size, Limits limits) {
     return new RdbInput(in, new byte[BUFFER], 0, 0, size, limits);
   }
 
-  /** Reads a part of an array. */
   public static RdbInput of(byte[] bytes, int from, int length, Limits limits) {
     return new RdbInput(InputStream.nullInputStream(), bytes, from, from + length, length, limits);
   }
 
-  /** Has somebody told the length of each compressed string before memory is taken for it. */
+  /** Sets a callback that receives each uncompressed length before that memory is allocated. */
   void beforeUnpacking(LongConsumer told) {
     unpacks = told;
   }
 
-  /** How many bytes were read. */
+  /** The number of bytes consumed. */
   public long offset() {
     return offset + at;
   }
 
-  /** How many there may still be. */
+  /** The number of bytes left, or {@link Long#MAX_VALUE} if unknown. */
   long remaining() {
     return size == Long.MAX_VALUE ? size : size - offset();
   }
 
-  /** Of all that was read. */
+  /** The checksum of the bytes consumed. */
   long checksum() {
     sum();
     return checksum;
@@ -102,12 +97,12 @@ public final class RdbInput {
     return new RdbException(what, offset());
   }
 
-  /** Sees to it that so many bytes, few, are in the buffer. */
+  /** Ensures that {@code count} bytes are buffered. For small counts only. */
   private void need(int count) throws IOException {
     if (end - at >= count) {
       return;
     }
-    if (count > remaining()) { // An array is the caller's: nothing may be moved in it.
+    if (count > remaining()) { // Also keeps refill() from modifying a caller's array.
       throw new RdbException("unexpected end of the dump", size);
     }
     refill();
@@ -120,7 +115,7 @@ public final class RdbInput {
     }
   }
 
-  /** Moves what is unread to the front of the buffer. */
+  /** Moves the unread bytes to the front of the buffer. */
   private void refill() {
     sum();
     System.arraycopy(buffer, at, buffer, 0, end - at);
@@ -151,7 +146,7 @@ public final class RdbInput {
     return Double.longBitsToDouble(i64());
   }
 
-  /** So many bytes as they are. */
+  /** Reads raw bytes. */
   byte[] bytes(long count) throws IOException {
     if (count < 0 || count > limits.longestString()) {
       throw corrupt("a string of " + Long.toUnsignedString(count) + " bytes is too long");
@@ -184,7 +179,7 @@ public final class RdbInput {
     return all;
   }
 
-  /** A length: one byte, two, five or nine. Values of all 64 bits are possible. */
+  /** Reads a length encoded in 1, 2, 5 or 9 bytes. The result may use all 64 bits. */
   long length() throws IOException {
     int first = u8();
     if (first >= FIRST_SPECIAL) {
@@ -207,9 +202,9 @@ public final class RdbInput {
   }
 
   /**
-   * A number of things that follow, each of which takes some bytes.
+   * Reads an element count and checks it against the remaining input.
    *
-   * @param least bytes of one of them
+   * @param least the minimum size of one element, in bytes
    */
   long count(int least) throws IOException {
     long count = length();
@@ -220,7 +215,7 @@ public final class RdbInput {
     return count;
   }
 
-  /** A string in any of its forms. */
+  /** Reads a string in any encoding: raw, integer or LZF. */
   byte[] string() throws IOException {
     int first = u8();
     return switch (first) {
@@ -242,7 +237,7 @@ public final class RdbInput {
   }
 
   /**
-   * As {@link #string()}, without an array for each: nearly all are short and lie in the buffer.
+   * Like {@link #string()}, but into a reusable buffer, which avoids allocation for short strings.
    */
   void string(RdbText into) throws IOException {
     need(1);
@@ -288,7 +283,7 @@ public final class RdbInput {
     return decompress(bytes(packed), plain, start);
   }
 
-  /** The length of what was compressed to so many bytes: checked before any memory is taken. */
+  /** Reads and validates the uncompressed length, before any memory is allocated. */
   private long plainLength(long packed) throws IOException {
     long plain = length();
     if (plain < 0 || plain > limits.longestString()) {
@@ -312,7 +307,7 @@ public final class RdbInput {
     return out;
   }
 
-  /** A number as old versions wrote scores: as text, with three special lengths. */
+  /** Reads a score in the old text encoding, where three special lengths mean NaN and infinity. */
   double oldScore() throws IOException {
     int length = u8();
     return switch (length) {

@@ -9,13 +9,15 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the numbers and strings of a dump, block by block, and sums them up. */
+/**
+ * Writes the primitives of the RDB format (lengths, numbers, strings) in blocks, and computes the
+ * checksum.
+ */
 public final class RdbOutput {
 
-  /** Takes what was written. */
   @FunctionalInterface
   public interface Sink {
-    /** The bytes are good until this returns. */
+    /** Consumes output. The array is valid only during the call. */
     void write(byte[] bytes, int from, int length) throws IOException;
   }
 
@@ -31,7 +33,7 @@ public final class RdbOutput {
   private final Sink sink;
   private final boolean sums;
 
-  /** Made for the first string that is worth it. */
+  /** Created on first use. */
   private @Nullable Lzf lzf;
 
   private final boolean compresses;
@@ -41,10 +43,10 @@ public final class RdbOutput {
   private long checksum;
 
   /**
-   * An empty dump.
+   * Creates an output.
    *
-   * @param compresses whether strings longer than 20 bytes are, if that makes them shorter
-   * @param sums whether {@link #checksum} is needed
+   * @param compresses whether to try LZF on strings longer than 20 bytes
+   * @param sums whether to compute {@link #checksum}
    */
   public RdbOutput(Sink sink, boolean compresses, boolean sums) {
     this(sink, compresses, sums, BLOCK);
@@ -57,18 +59,17 @@ public final class RdbOutput {
     this.sums = sums;
   }
 
-  /** For a single value, which is small as a rule. */
+  /** Creates an output with a small buffer, for a single value. */
   static RdbOutput small(Sink sink, boolean compresses) {
     return new RdbOutput(sink, compresses, true, SMALL_BLOCK);
   }
 
-  /** Of all bytes so far; 0 if it does not sum up. Flushes. */
+  /** Flushes, and returns the checksum of all output, or 0 if checksums are off. */
   long checksum() throws IOException {
     flush();
     return checksum;
   }
 
-  /** Hands over what is left. */
   void flush() throws IOException {
     if (at > 0) {
       pass(block, 0, at);
@@ -139,7 +140,7 @@ public final class RdbOutput {
     string(text, 0, text.length);
   }
 
-  /** A string in its shortest form. */
+  /** Writes a string in its shortest encoding. */
   void string(byte[] text, int from, int length) throws IOException {
     if (length <= LONGEST_INT && Numbers.isNumber(text, from, length)) {
       long number = Numbers.parse(text, from, length, CommandError.NOT_AN_INTEGER);

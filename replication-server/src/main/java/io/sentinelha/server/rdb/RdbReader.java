@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a dump from its first byte to its checksum. */
+/** Parses a complete RDB file and passes its content to an {@link RdbVisitor}. */
 public final class RdbReader {
 
-  /** The newest version that is understood. */
+  /** The newest supported RDB version. */
   public static final int NEWEST = 14;
 
   private static final Set<Integer> VALKEY = Set.of(80, 81);
@@ -30,7 +30,6 @@ public final class RdbReader {
   private long idleSeconds = RdbVisitor.UNKNOWN;
   private int frequency = RdbVisitor.UNKNOWN;
 
-  /** A reader of one dump. */
   public RdbReader(RdbInput in, ValueReader values, RdbVisitor visitor) {
     this.in = in;
     this.values = values;
@@ -38,9 +37,9 @@ public final class RdbReader {
   }
 
   /**
-   * Reads all of it.
+   * Reads up to and including the checksum.
    *
-   * @throws RdbException if it is damaged or cannot be used here
+   * @throws RdbException if the data is corrupt or unsupported
    */
   public void read() throws IOException {
     version = readVersion();
@@ -123,7 +122,7 @@ public final class RdbReader {
     }
   }
 
-  /** What a module stored beside keys: numbers and strings with their kinds, to a zero. */
+  /** Skips a module's auxiliary data: typed values, terminated by type 0. */
   private void skipModule() throws IOException {
     in.length();
     in.length();

@@ -1,9 +1,9 @@
 package io.sentinelha.server.rdb;
 
-/** A string of a dump where it was read to: good until the next one is read to it. */
+/** A reusable buffer for a string read from an RDB file; valid until the next read into it. */
 final class RdbText {
 
-  /** Enough for a key and for what becomes a record. */
+  /** Large enough for keys and for values that are stored inline. */
   private static final int USUAL = 4 << 10;
 
   private final byte[] usual = new byte[USUAL];
@@ -18,14 +18,14 @@ final class RdbText {
     return length;
   }
 
-  /** Somewhere to put so many bytes, which are its text from now on. */
+  /** Sets the length and returns an array to fill with that many bytes. */
   byte[] room(int size) {
     array = size <= USUAL ? usual : new byte[size];
     length = size;
     return array;
   }
 
-  /** From now on it is this array, whole. */
+  /** Adopts the array as the content, without copying. */
   void set(byte[] whole) {
     array = whole;
     length = whole.length;

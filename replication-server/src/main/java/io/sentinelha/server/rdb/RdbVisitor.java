@@ -2,33 +2,33 @@ package io.sentinelha.server.rdb;
 
 import java.io.IOException;
 
-/** Is told what is in a dump, in order. */
+/** Receives the content of an RDB file, in file order. */
 public interface RdbVisitor {
 
-  /** Not told about a key. */
+  /** The file has no idle time or frequency for the key. */
   int UNKNOWN = -1;
 
-  /** Something about the dump as a whole. */
+  /** An auxiliary field, such as {@code repl-id}. */
   void aux(String name, byte[] value) throws IOException;
 
-  /** What follows is in this database. */
+  /** The following keys belong to this database. */
   void database(long index) throws IOException;
 
-  /** That database has about so many keys, if whoever says so is right. */
+  /** An untrusted hint at the number of keys in the current database. */
   void sizes(long keys) throws IOException;
 
-  /** The source of a library of functions. */
+  /** The source code of a function library. */
   void function(byte[] source) throws IOException;
 
   /**
    * A key with its value.
    *
-   * @param item as {@code store.Items} knows it
-   * @param idleSeconds for how long it was not used; {@link #UNKNOWN} if that is not told
-   * @param frequency how often it was used, logarithmic, up to 255; or {@link #UNKNOWN}
+   * @param item as defined by {@code store.Items}
+   * @param idleSeconds the LRU idle time, or {@link #UNKNOWN}
+   * @param frequency the logarithmic LFU counter, up to 255, or {@link #UNKNOWN}
    */
   void item(Object item, long idleSeconds, int frequency) throws IOException;
 
-  /** A key whose value has no elements: nothing to keep. */
+  /** A key whose collection is empty, and which is therefore skipped. */
   void empty(byte[] key) throws IOException;
 }

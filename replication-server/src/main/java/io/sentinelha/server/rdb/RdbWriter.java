@@ -7,10 +7,12 @@ import io.sentinelha.server.store.Entry;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
 
-/** Writes a dump: {@link #begin}, notes, databases with their keys, {@link #end}. */
+/**
+ * Writes an RDB file: {@link #begin}, auxiliary fields, databases with their keys, {@link #end}.
+ */
 public final class RdbWriter {
 
-  /** What Redis 7.0 writes, and the newest that it reads. */
+  /** The RDB version of Redis 7.0, which cannot read newer ones. */
   public static final int VERSION = 10;
 
   private final RdbOutput out;
@@ -26,26 +28,25 @@ public final class RdbWriter {
     out.raw(magic, 0, magic.length);
   }
 
-  /** A note about the dump as a whole. */
+  /** Writes an auxiliary field. */
   public void aux(String name, String value) throws IOException {
     out.u8(Types.AUX);
     out.string(name.getBytes(UTF_8));
     out.string(value.getBytes(UTF_8));
   }
 
-  /** The source of a library of functions. */
   public void function(byte[] source) throws IOException {
     out.u8(Types.FUNCTION);
     out.string(source);
   }
 
-  /** What follows is in this database. */
+  /** Selects the database of the following keys. */
   public void database(int index) throws IOException {
     out.u8(Types.SELECT);
     out.length(index);
   }
 
-  /** How many keys a database has, and how many of them expire: a hint. */
+  /** Writes a hint at the number of keys in the database, and of those with a TTL. */
   public void sizes(long keys, long expiring) throws IOException {
     out.u8(Types.RESIZE);
     out.length(keys);
@@ -53,10 +54,8 @@ public final class RdbWriter {
   }
 
   /**
-   * A key with its value.
-   *
-   * @param idleSeconds for how long it was not used; {@link RdbVisitor#UNKNOWN} to leave that out
-   * @param frequency how often it is used; {@link RdbVisitor#UNKNOWN} to leave that out
+   * Writes a key with its value. Pass {@link RdbVisitor#UNKNOWN} to omit the LRU idle time or the
+   * LFU frequency.
    */
   public void item(Object item, long idleSeconds, int frequency) throws IOException {
     long expireAt = Items.expireAt(item);
@@ -86,7 +85,7 @@ public final class RdbWriter {
     form.body().write();
   }
 
-  /** The end mark and the checksum. */
+  /** Writes the EOF opcode and the checksum. */
   public void end() throws IOException {
     out.u8(Types.END);
     out.i64(out.checksum());

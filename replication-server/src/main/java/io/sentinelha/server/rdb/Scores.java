@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.function.Function;
 
-/** Scores of sorted sets as text. */
+/** Parses sorted set scores that an RDB file stores as text. */
 final class Scores {
 
-  /** No number that anybody wrote is longer. */
+  /** No real score is longer than this. */
   private static final int LONGEST = 256;
 
   private Scores() {}
 
-  /** Reads one; what is no number, or NaN, is refused. */
+  /** Parses a score. Rejects NaN and malformed text. */
   static double parse(byte[] bytes, int from, int length, Function<String, RdbException> refusal)
       throws RdbException {
     double score = Double.NaN;

@@ -12,7 +12,7 @@ import java.nio.ByteOrder;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Reads streams: nodes, counters, groups with what is pending. */
+/** Reads a stream value from RDB data: nodes, counters, consumer groups and pending entries. */
 final class StreamReader {
 
   private static final int ID = 16;
@@ -23,7 +23,6 @@ final class StreamReader {
   private final RdbInput in;
   private final StreamValue stream = new StreamValue();
 
-  /** When and how often an entry was delivered. */
   private record Delivery(long at, long count) {}
 
   private StreamReader(int type, RdbInput in) {
@@ -44,15 +43,15 @@ final class StreamReader {
     return reader.stream;
   }
 
-  /** Every stream of Redis 8.6 has this part; only those with idempotent producers fill it. */
+  /** Reads the idempotent producer section, which Redis 8.6 writes for every stream. */
   private void producers() throws IOException {
-    in.length(); // For how long it remembers them,
-    in.length(); // and how many entries of each.
+    in.length(); // Retention time.
+    in.length(); // Entries kept per producer.
     if (in.length() != 0) {
       throw in.corrupt("a stream with idempotent producers (XADD IDMP), which are not kept here");
     }
-    in.length(); // Their entries so far,
-    in.length(); // and how many were sent twice.
+    in.length(); // Entries added.
+    in.length(); // Duplicates detected.
   }
 
   private void nodes() throws IOException {
@@ -63,7 +62,7 @@ final class StreamReader {
       }
       Listpack elements = new Listpack(in);
       while (elements.next()) {
-        elements.text(); // That all of them are sound is all that counts here.
+        elements.text(); // Only validates the element.
       }
       if (!stream.addNode(id(first), elements.bytes)) {
         throw elements.corrupt("no node of a stream");
@@ -75,7 +74,7 @@ final class StreamReader {
     return new StreamId((long) LONGS.get(bytes, 0), (long) LONGS.get(bytes, 8));
   }
 
-  /** An id as two lengths. */
+  /** Reads an ID that is encoded as two lengths. */
   private StreamId id() throws IOException {
     return new StreamId(in.length(), in.length());
   }
@@ -86,7 +85,7 @@ final class StreamReader {
     StreamId maxDeleted = StreamId.MIN;
     long added = size;
     if (type != Types.STREAM) {
-      id(); // The first one, which the nodes tell, too.
+      id(); // The first ID, which the nodes also give.
       maxDeleted = id();
       added = in.length();
     }
@@ -122,7 +121,7 @@ final class StreamReader {
     }
   }
 
-  /** Version 1 did not tell how many entries a group has read: known at the ends only. */
+  /** Derives entries-read, which the first stream encoding lacks. Possible only at either end. */
   private long guessRead(StreamId last) {
     long added = stream.entriesAdded();
     if (added == 0) {
@@ -142,7 +141,7 @@ final class StreamReader {
     Slice name = Slice.of(in.string());
     long seen = in.i64();
     if (type >= Types.STREAM_3) {
-      in.i64(); // When it last did something: not told by 7.0.
+      in.i64(); // The active time, which Redis 7.0 does not have.
     }
     if (group.consumer(name) != null) {
       throw in.corrupt("a consumer stands twice in a group");

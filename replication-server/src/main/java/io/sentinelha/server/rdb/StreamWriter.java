@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes streams as version 10 has them. */
+/** Writes a stream value in the encoding of RDB version 10. */
 final class StreamWriter {
 
   private final RdbOutput out;
@@ -19,7 +19,6 @@ final class StreamWriter {
     this.out = out;
   }
 
-  /** A node, where it stands. */
   private record Node(StreamId first, Slice content) {}
 
   void write(StreamValue stream) throws IOException {

@@ -1,6 +1,6 @@
 package io.sentinelha.server.rdb;
 
-/** The numbers that say what follows. */
+/** The value types and opcodes of the RDB format. */
 final class Types {
 
   static final int STRING = 0;
@@ -44,7 +44,7 @@ final class Types {
   static final int SELECT = 0xfe;
   static final int END = 0xff;
 
-  /** Containers of {@link #LIST_QUICKLIST_2}. */
+  /** Node container types of {@link #LIST_QUICKLIST_2}. */
   static final int PLAIN = 1;
 
   static final int PACKED = 2;

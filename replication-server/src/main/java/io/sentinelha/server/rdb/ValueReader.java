@@ -11,17 +11,18 @@ import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads values in the forms of all versions that {@link RdbReader} takes. */
+/**
+ * Decodes collection values in every RDB encoding that {@link RdbReader} supports. Not thread-safe.
+ */
 public final class ValueReader {
 
   private final Forms forms;
 
-  /** A reader; it may be used by one thread at a time. */
   public ValueReader(Forms forms) {
     this.forms = forms;
   }
 
-  /** Reads a value that is no string; null if it has no elements. */
+  /** Reads a non-string value. Returns null for an empty collection. */
   @Nullable Value read(int type, RdbInput in) throws IOException {
     Value value =
         switch (type) {
@@ -212,7 +213,7 @@ public final class ValueReader {
     return hash;
   }
 
-  /** A field that should vanish some day and never does is worse than no data. */
+  /** Rejects hash field TTLs: keeping a field that should expire is worse than failing the load. */
   private static RdbException timedField(RdbInput in) {
     return in.corrupt("a field of a hash has a time to live, which this server does not have");
   }

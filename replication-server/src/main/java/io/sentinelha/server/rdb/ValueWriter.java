@@ -11,16 +11,11 @@ import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 
 /**
- * Writes values in the forms of version 10: packed ones as they are kept, others in plain forms.
+ * Encodes collection values for RDB version 10. Compact encodings are written as they are stored.
  */
 final class ValueWriter {
 
-  /**
-   * How a value is written.
-   *
-   * @param type the number of the form
-   * @param body writes what follows the key
-   */
+  /** A value's RDB type, and the code that writes what follows the key. */
   record Form(int type, Body body) {}
 
   interface Body {
@@ -33,7 +28,6 @@ final class ValueWriter {
     this.out = out;
   }
 
-  /** How a value that is no string is written. */
   Form form(Value value) {
     if (value instanceof HashValue hash) {
       return form(hash);
@@ -101,7 +95,7 @@ final class ValueWriter {
         : new Form(Types.ZSET_2, () -> write(zset));
   }
 
-  /** The highest first: that is how others can append while they load. */
+  /** Writes the highest score first, the order that Redis loads fastest. */
   private void write(ZsetValue zset) throws IOException {
     out.length(zset.size());
     for (ZsetValue.Cursor cursor = zset.cursor(zset.size() - 1, true); cursor.next(); ) {

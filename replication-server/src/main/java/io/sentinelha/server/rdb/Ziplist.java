@@ -3,8 +3,9 @@ package io.sentinelha.server.rdb;
 import java.io.IOException;
 
 /**
- * A ziplist, which versions before 7.0 wrote: length (4 bytes), where the last element stands (4),
- * count (2), elements, 0xFF. An element is the length of the one before it, its kind and content.
+ * Iterates over a ziplist, written by Redis before 7.0: length (4 bytes), offset of the last
+ * element (4), count (2), elements, 0xFF. An element has the length of its predecessor, an encoding
+ * and content.
  */
 final class Ziplist extends Packed {
 

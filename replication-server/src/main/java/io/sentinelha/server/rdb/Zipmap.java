@@ -3,8 +3,8 @@ package io.sentinelha.server.rdb;
 import java.io.IOException;
 
 /**
- * A zipmap, which versions before 2.6 wrote: count (1 byte), then field and value by turns, 0xFF.
- * Behind the length of a value stands how many bytes behind it are unused.
+ * Iterates over a zipmap, written by Redis before 2.6: count (1 byte), alternating fields and
+ * values, 0xFF. A value's length is followed by the number of unused bytes after the value.
  */
 final class Zipmap extends Packed {
 

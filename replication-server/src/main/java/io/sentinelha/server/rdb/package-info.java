@@ -1,10 +1,8 @@
 /**
- * The format of dump files and of DUMP: written at version 10, read at versions 1 to 14. Pure:
- * bytes in, values out; whoever calls brings the streams. The reader trusts nothing: whatever is
- * wrong ends in an {@link RdbException} that says what and where, and it never asks for more memory
- * than the bytes that are there can justify.
- *
- * <p>Uses {@code store}, and {@code engine} for how numbers are printed.
+ * The RDB format of files and DUMP payloads: writes version 10, reads versions 1 to 14. Callers
+ * supply the streams. The reader treats its input as untrusted: it reports every defect as an
+ * {@link RdbException} with an offset, and allocates only as much memory as the input size
+ * justifies.
  */
 @NullMarked
 package io.sentinelha.server.rdb;

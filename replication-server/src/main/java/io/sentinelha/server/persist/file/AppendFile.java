@@ -9,14 +9,14 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 
 /**
- * The increment that commands are written to. What was written partly when a write failed is taken
- * back, so that the file always ends behind a command, and is written again with the next.
+ * A buffered incremental AOF file. If a write fails, the file is truncated to its previous size, so
+ * that it always ends with a complete command, and the next write retries the buffered data.
  */
 public final class AppendFile implements Closeable {
 
   private static final int DIRECT = 256 << 10;
 
-  /** A larger array is given back when it has been written. */
+  /** A buffer that has grown beyond this size is released after the write. */
   private static final int KEPT = 1 << 20;
 
   private static final long MOST = Integer.MAX_VALUE - 8L;
@@ -36,7 +36,7 @@ public final class AppendFile implements Closeable {
     this.synced = size;
   }
 
-  /** Opens a file, a new one or one that goes on. */
+  /** Opens a file for appending, and creates it if necessary. */
   public static AppendFile open(Path path) throws IOException {
     FileChannel channel =
         FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -49,12 +49,11 @@ public final class AppendFile implements Closeable {
     return path;
   }
 
-  /** Bytes in the file. */
   public long size() {
     return size;
   }
 
-  /** Bytes that wait to be written. */
+  /** The number of buffered bytes. */
   public int pending() {
     return pending;
   }
@@ -75,7 +74,7 @@ public final class AppendFile implements Closeable {
     pending += length;
   }
 
-  /** Writes what waits. */
+  /** Writes the buffered bytes to the kernel. */
   public void write() throws IOException {
     if (pending == 0) {
       return;
@@ -102,13 +101,13 @@ public final class AppendFile implements Closeable {
     }
   }
 
-  /** Waits until everything that was written before {@code upTo} is safe. Any thread may do it. */
+  /** Runs fsync, and records that the first {@code upTo} bytes are durable. Thread-safe. */
   public void sync(long upTo) throws IOException {
     channel.force(false);
     synced = upTo;
   }
 
-  /** Begins again with an empty file. */
+  /** Empties the file and the buffer. */
   public void truncate() throws IOException {
     channel.truncate(0);
     channel.position(0);
@@ -122,7 +121,7 @@ public final class AppendFile implements Closeable {
     channel.close();
   }
 
-  /** It has got another name. */
+  /** Records that the file has been renamed. */
   public void moved(Path target) {
     path = target;
   }

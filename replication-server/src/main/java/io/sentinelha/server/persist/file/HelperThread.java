@@ -7,7 +7,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread that may block on disks and runs its tasks in order. It starts with its first task.
+ * A single background thread for blocking or slow tasks, which it runs in order. It starts with its
+ * first task.
  *
  * <p>It always has normal priority, because client writes can wait for any helper: a replica
  * confirms nothing until its full sync and the following AOF rewrite are complete, and both queue
@@ -21,13 +22,13 @@ public final class HelperThread implements Executor, AutoCloseable {
   private final ExecutorService service;
   private final boolean yields;
 
-  /** Of the thread itself. */
+  /** Used only by the helper thread. */
   private final Naps naps = new Naps();
 
   /**
-   * A thread of this name.
+   * Creates the executor.
    *
-   * @param yields whether its tasks are CPU-bound, so that it should take {@link Naps} between them
+   * @param yields whether the tasks are CPU-bound, so that the thread should yield between them
    */
   public HelperThread(String name, boolean yields) {
     this.yields = yields;
@@ -40,7 +41,7 @@ public final class HelperThread implements Executor, AutoCloseable {
             });
   }
 
-  /** Throws {@link RejectedExecutionException} after the end. */
+  /** Throws {@link RejectedExecutionException} after {@link #close}. */
   @Override
   public void execute(Runnable task) {
     service.execute(yields ? () -> runAndNap(task) : task);
@@ -52,7 +53,7 @@ public final class HelperThread implements Executor, AutoCloseable {
     naps.breathe();
   }
 
-  /** Lets it do what it was told, for some seconds at most. */
+  /** Waits up to ten seconds for the queued tasks, then interrupts the thread. */
   @Override
   public void close() {
     service.shutdown();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Temporary files of servers that were killed while they wrote them. */
+/** Deletes temporary RDB and AOF files that a killed server left behind. */
 public final class Leftovers {
 
   private static final Logger log = LoggerFactory.getLogger(Leftovers.class);
@@ -18,7 +18,7 @@ public final class Leftovers {
 
   private Leftovers() {}
 
-  /** Deletes those of processes that are no more, and of the one before us with the same number. */
+  /** Deletes the files whose PID is no longer running, or has been reused by this process. */
   public static void delete(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;

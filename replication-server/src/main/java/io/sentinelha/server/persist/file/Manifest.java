@@ -12,13 +12,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files the append-only file consists of: a base with all data, increments with commands in
- * the order of their numbers, and history that may be deleted. In a file of one line for each.
+ * The manifest of a multi-part AOF, in Redis's format with one line per file.
  *
- * @param base null if there is none yet
- * @param increments in order
- * @param baseSequence the highest number that a base has had
- * @param incrementSequence the highest number that an increment has had
+ * @param base the snapshot that the AOF starts with; null if there is none yet
+ * @param history obsolete files that may be deleted
+ * @param increments the command logs, in order
+ * @param baseSequence the highest sequence number used for a base
+ * @param incrementSequence the highest sequence number used for an increment
  */
 public record Manifest(
     @Nullable Part base,
@@ -32,13 +32,13 @@ public record Manifest(
   private static final int LONGEST = 1 << 20;
 
   /**
-   * A line.
+   * One file of the AOF.
    *
-   * @param type b, h or i
+   * @param type b (base), h (history) or i (incremental)
    */
   public record Part(String name, long sequence, char type) {}
 
-  /** Reads the file; {@link #EMPTY} if there is none. */
+  /** Reads a manifest. Returns {@link #EMPTY} if the file does not exist. */
   public static Manifest read(Path file) throws IOException {
     try {
       if (Files.size(file) > LONGEST) {
@@ -110,7 +110,7 @@ public record Manifest(
         case "file" -> name = value;
         case "seq" -> sequence = sequence(value);
         case "type" -> type = value.length() == 1 ? value.charAt(0) : 0;
-        default -> {} // Newer versions may say more.
+        default -> {} // Newer versions may add keys.
       }
     }
     if (name.isEmpty() || name.contains("/") || name.equals("..") || sequence <= 0) {
@@ -130,7 +130,7 @@ public record Manifest(
     }
   }
 
-  /** As it stands in the file. */
+  /** The content of the manifest file. */
   public byte[] bytes() {
     StringBuilder text = new StringBuilder();
     if (base != null) {
@@ -147,14 +147,13 @@ public record Manifest(
     text.append(" type ").append(part.type()).append('\n');
   }
 
-  /** With another increment. */
   public Manifest withIncrement(Part part) {
     List<Part> all = new ArrayList<>(increments);
     all.add(part);
     return new Manifest(base, history, List.copyOf(all), baseSequence, part.sequence());
   }
 
-  /** After a rewrite: everything before is history, but for the last increments. */
+  /** The manifest after a rewrite: all earlier files except {@code kept} become history. */
   public Manifest withBase(Part newBase, List<Part> kept) {
     List<Part> old = new ArrayList<>(history);
     if (base != null) {
@@ -168,7 +167,6 @@ public record Manifest(
     return new Manifest(newBase, List.copyOf(old), kept, newBase.sequence(), incrementSequence);
   }
 
-  /** Without history. */
   public Manifest withoutHistory() {
     return new Manifest(base, List.of(), increments, baseSequence, incrementSequence);
   }

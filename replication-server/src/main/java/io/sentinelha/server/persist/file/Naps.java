@@ -3,25 +3,25 @@ package io.sentinelha.server.persist.file;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Lets others run where a thread has much work that is not urgent. A system gives a thread its
- * slice of some milliseconds even if somebody more urgent wakes up meanwhile; who sleeps for a
- * moment gives it back. Of one thread.
+ * Makes a CPU-bound background thread sleep briefly at intervals. Otherwise the OS scheduler may
+ * let it finish a time slice of several milliseconds while the event loop waits for the CPU. Not
+ * thread-safe.
  */
 public final class Naps {
   private static final long NAP_NANOS = 20_000;
 
-  /** A nap takes several times as long as it was to, so it must be earned. */
+  /** Work between sleeps. Long, because a sleep takes several times the requested duration. */
   private static final long WORK_NANOS = 400_000;
 
   private long sinceNanos;
   private long workedNanos;
 
-  /** Work begins now. */
+  /** Marks the start of a period of work. */
   public void begin() {
     sinceNanos = System.nanoTime();
   }
 
-  /** Sleeps for a moment if there was enough work; it goes on then. */
+  /** Sleeps briefly if enough work has accumulated since the last sleep. */
   public void breathe() {
     workedNanos += System.nanoTime() - sinceNanos;
     if (workedNanos >= WORK_NANOS) {

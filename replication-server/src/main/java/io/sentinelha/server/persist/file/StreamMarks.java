@@ -6,12 +6,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Comments in the append-only file that say how far the commands before them go in the stream of
- * replication: {@code #REPL:offset}, and {@code #REPL:offset:database:id} where the other two are
- * new. Redis passes over them.
+ * Writes and reads the AOF comments that record the replication position of the preceding commands:
+ * {@code #REPL:offset}, or {@code #REPL:offset:database:id} when the database or replication ID has
+ * changed. Redis ignores them.
  *
- * <p>They stand behind the commands of a turn. If others follow the last one, the end of the file
- * was lost, and how far the data go is known only roughly.
+ * <p>A mark follows the commands of each event loop iteration. If commands follow the last mark,
+ * the end of the file was lost and the position is only an estimate.
  */
 public final class StreamMarks {
 
@@ -19,17 +19,16 @@ public final class StreamMarks {
 
   private StreamMarks() {}
 
-  /** Writes them. */
   public static final class Writer {
     private Supplier<@Nullable StreamPosition> source = () -> null;
     private @Nullable StreamPosition last;
 
-    /** Says where the data are at the end of a turn; null if no stream is counted. */
+    /** Sets the source of the replication position, which supplies null if there is none. */
     public void source(Supplier<@Nullable StreamPosition> other) {
       source = other;
     }
 
-    /** What follows goes into another file, or other data have come. */
+    /** Makes the next mark a full one, as a new file requires. */
     public void beginAgain() {
       last = null;
     }
@@ -39,7 +38,7 @@ public final class StreamMarks {
       return last == null ? -1 : last.offset();
     }
 
-    /** Marks the end of what waits to be written, if it has moved. */
+    /** Appends a mark if the position has changed. */
     public void mark(AppendFile file) {
       StreamPosition now = source.get();
       StreamPosition before = last;
@@ -56,14 +55,14 @@ public final class StreamMarks {
     }
   }
 
-  /** Follows them while the files are read. */
+  /** Tracks the position while an AOF is loaded. */
   public static final class Reader {
     private @Nullable StreamPosition last;
 
-    /** Bytes of commands since. */
+    /** The bytes of commands since the last mark. */
     private long since;
 
-    /** The position of the base, if it has one. */
+    /** Sets the position, as given by the base file or a mark. */
     public void base(@Nullable StreamPosition position) {
       last = position;
       since = 0;
@@ -87,7 +86,7 @@ public final class StreamMarks {
       }
     }
 
-    /** Where the data are after all of it; null if no history is known. */
+    /** The position at the end of the AOF, or null if it has none. */
     public @Nullable StreamPosition end() {
       StreamPosition known = last;
       return known == null ? null : known.after(since);

@@ -5,12 +5,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which history of replication the data belong to, and how far they have come in it. Dumps say so
- * in their notes, append-only files in their comments.
+ * The replication position of saved data. RDB files store it in auxiliary fields, and the AOF in
+ * comments.
  *
- * @param id of the history, 40 digits
- * @param offset bytes of its stream that the data have
- * @param database that the stream is in there
+ * @param id the replication ID
+ * @param offset the replication offset
+ * @param database the database that the replication stream has selected at that offset
  * @param certainOffset less than {@code offset} if that is an estimate, as for a truncated file
  */
 public record StreamPosition(String id, long offset, int database, long certainOffset) {
@@ -20,12 +20,12 @@ public record StreamPosition(String id, long offset, int database, long certainO
   private static final String OFFSET = "repl-offset";
   private static final String DATABASE = "repl-stream-db";
 
-  /** Whether the data have these bytes and no more, so that a partial resync is possible. */
+  /** Whether the offset is exact, which a partial resync requires. */
   public boolean isExact() {
     return offset == certainOffset;
   }
 
-  /** What a dump says; Redis' names. */
+  /** The position as RDB auxiliary fields, under Redis's names. */
   public Map<String, String> notes() {
     Map<String, String> notes = new LinkedHashMap<>();
     notes.put(DATABASE, Integer.toString(database));
@@ -34,7 +34,7 @@ public record StreamPosition(String id, long offset, int database, long certainO
     return notes;
   }
 
-  /** What a dump said; null if it belongs to no history. */
+  /** Reads the position from RDB auxiliary fields. Returns null if they have none. */
   public static @Nullable StreamPosition of(Map<String, String> notes) {
     return of(
         notes.getOrDefault(ID, ""),
@@ -42,7 +42,7 @@ public record StreamPosition(String id, long offset, int database, long certainO
         notes.getOrDefault(DATABASE, ""));
   }
 
-  /** Null if there is no such position. */
+  /** Returns null if the ID or the offset is invalid. */
   public static @Nullable StreamPosition of(String id, String offset, String database) {
     long bytes = number(offset);
     return id.length() != ID_LENGTH || bytes < 0
@@ -58,7 +58,7 @@ public record StreamPosition(String id, long offset, int database, long certainO
     }
   }
 
-  /** After so many bytes of commands more: about there, because the stream has others between. */
+  /** Estimates the position after more commands. The stream also has bytes that the AOF lacks. */
   StreamPosition after(long bytes) {
     return bytes == 0 ? this : new StreamPosition(id, offset + bytes, database, certainOffset);
   }

@@ -1,4 +1,4 @@
-/** The files of the data, and the threads that wait for the disk. */
+/** Low-level persistence: AOF files, the manifest, replication positions and helper threads. */
 @NullMarked
 package io.sentinelha.server.persist.file;
 

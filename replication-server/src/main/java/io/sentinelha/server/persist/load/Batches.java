@@ -5,26 +5,25 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Collects what is in a dump, to be taken by a {@link Loader} many at a time: perhaps by another
- * thread, and in any case faster than one by one.
+ * Collects the content of an RDB file into batches for a {@link Loader}, which is faster than
+ * single items and lets the loader run on another thread.
  */
 abstract class Batches implements RdbVisitor {
   private static final int MOST = 256;
 
-  /** Something that is no plain item. */
+  /** A recorded visitor call, for anything but a plain item. */
   interface Told {
     void to(RdbVisitor visitor) throws IOException;
   }
 
-  /** Items about whose use nothing is known, and whatever else there is to tell. */
+  /** Holds items without LRU/LFU data, and recorded calls. */
   private Object[] batch = new Object[MOST];
 
   private int size;
 
-  /** Passes a batch on, which is the taker's from here on. */
+  /** Delivers a batch. The receiver owns the array from then on. */
   abstract void pass(Object[] full) throws IOException;
 
-  /** Passes on what has been collected. */
   final void flush() throws IOException {
     pass(size == MOST ? batch : Arrays.copyOf(batch, size));
     batch = new Object[MOST];

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the commands of a file. A file that ends in the middle of a command, or of a transaction,
- * was being written when the server died; that is taken off, if it may be. Anything else that is
- * wrong with the file ends it; {@link Replay} says what becomes of commands that fail.
+ * Replays the commands of one AOF file. An incomplete final command or transaction, as left by a
+ * crash, is truncated if that is allowed. Any other corruption fails the load. {@link Replay}
+ * handles commands that return an error.
  */
 public final class CommandStage implements LoadStage {
 
@@ -40,18 +40,17 @@ public final class CommandStage implements LoadStage {
   private int at;
   private int end;
 
-  /** Of the byte at index 0 of the buffer. */
+  /** The file offset of {@code buffer[0]}. */
   private long offset;
 
-  /** Up to where the file is sound, and no transaction is open. */
+  /** The file offset after the last complete command outside a transaction. */
   private long sound;
 
   /**
-   * Opens a file.
+   * Opens an AOF file.
    *
-   * @param from where its commands begin
-   * @param mayBeCut whether the end may be incomplete
-   * @param marks is told of commands and comments
+   * @param from the offset of the first command
+   * @param mayBeCut whether an incomplete end may be truncated
    */
   public CommandStage(
       Engine engine,
@@ -98,7 +97,7 @@ public final class CommandStage implements LoadStage {
     }
   }
 
-  /** Runs what is in the buffer, or reads more; false at the end of the file. */
+  /** Runs buffered commands or reads more. Returns false at the end of the file. */
   private boolean runSome() throws IOException {
     for (int i = 0; i < 64 && at < end; i++) {
       int next = buffer[at] == '#' ? comment() : command();
@@ -202,8 +201,8 @@ public final class CommandStage implements LoadStage {
   }
 
   /**
-   * Whether the incomplete command at the end has others behind it: then it was not cut short, its
-   * lengths are wrong, and cutting it off would take what follows, too.
+   * Whether valid commands follow the start of the incomplete one. If so, a length is corrupt, and
+   * truncating the file would discard those commands too.
    */
   private boolean commandsFollow() {
     for (int i = at + 1; i + 3 < end; i++) {

@@ -12,8 +12,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a dump into the databases that are served: a helper thread reads and unpacks, the engine's
- * thread puts what comes into the databases.
+ * Loads an RDB file into the live databases. A helper thread reads and decodes it, and the engine's
+ * thread inserts the keys.
  */
 public final class DumpStage implements LoadStage {
 
@@ -27,9 +27,9 @@ public final class DumpStage implements LoadStage {
   private volatile @Nullable Throwable failure;
 
   /**
-   * Begins to read.
+   * Starts reading.
    *
-   * @param in what {@code input} reads; closed at the end
+   * @param in the stream behind {@code input}; closed when reading ends
    */
   public DumpStage(
       Engine engine,

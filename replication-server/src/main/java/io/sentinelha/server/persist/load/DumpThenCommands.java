@@ -2,7 +2,7 @@ package io.sentinelha.server.persist.load;
 
 import java.io.IOException;
 
-/** A file that begins with a dump and goes on with commands, or not. */
+/** Loads an AOF file with an RDB preamble: first the RDB part, then any commands after it. */
 public final class DumpThenCommands implements LoadStage {
 
   private final LoadStage dump;

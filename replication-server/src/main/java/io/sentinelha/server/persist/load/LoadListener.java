@@ -3,18 +3,17 @@ package io.sentinelha.server.persist.load;
 import io.sentinelha.server.persist.file.StreamPosition;
 import org.jspecify.annotations.Nullable;
 
-/** Is told what was found when the data were loaded at the start. On the engine's thread. */
+/** Receives the outcome of the initial load, on the engine's thread. */
 public interface LoadListener {
 
-  /** Nobody. */
   LoadListener NONE = new LoadListener() {};
 
-  /** A key was left out, because its time is over. */
+  /** A key was skipped because it has expired. */
   default void expired(int database, byte[] key) {}
 
-  /** All was loaded, up to here; null if the data belong to no history. */
+  /** Loading is complete. The position is null if the files record none. */
   default void loaded(@Nullable StreamPosition position) {}
 
-  /** In the place of {@link #loaded}: there is no file to start with. */
+  /** Called instead of {@link #loaded} if there is no data file. */
   default void foundNothing() {}
 }

@@ -2,17 +2,17 @@ package io.sentinelha.server.persist.load;
 
 import java.io.IOException;
 
-/** Reading of one file, a bit at a time. */
+/** Loads one file incrementally. */
 public interface LoadStage {
 
   /**
-   * Goes on; must not wait.
+   * Continues loading without blocking.
    *
-   * @param endNanos when it shall stop, by the engine's clock
-   * @return whether all was read
+   * @param endNanos when to stop, on the engine's clock
+   * @return whether the file is completely loaded
    */
   boolean step(long endNanos) throws IOException;
 
-  /** Gives it up, or closes what is open; also after the end. */
+  /** Stops loading and releases resources. Also allowed after completion. */
   void cancel();
 }

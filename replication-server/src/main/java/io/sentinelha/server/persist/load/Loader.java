@@ -19,20 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts what a dump holds into databases. On the engine's thread, or on one that nobody else shares
- * these databases with.
+ * Inserts the content of an RDB file into databases. Runs on the engine's thread, or on a thread
+ * that has exclusive access to those databases.
  */
 public final class Loader implements RdbVisitor {
 
-  /** What is done with keys that are there already, or have expired. */
+  /** How expired and duplicate keys are treated. */
   public enum Mode {
-    /** The dump of a server that deletes what has expired itself. */
+    /** This server's RDB file: a master skips expired keys. */
     START,
-    /** What follows the dump may count on keys that have expired since. */
+    /** An AOF base: expired keys are kept, because later commands may depend on them. */
     WITH_COMMANDS,
-    /** Keys that are there already are replaced. */
+    /** Existing keys are replaced. */
     MERGE,
-    /** The dump of a master: only it deletes what has expired. */
+    /** A full sync: expired keys are kept until the master deletes them. */
     OF_MASTER
   }
 
@@ -40,7 +40,7 @@ public final class Loader implements RdbVisitor {
 
   private static final int MOST_NOTES = 100;
 
-  /** In all databases: room for more keys than this is not made before they come. */
+  /** Limits the total pre-allocation that the file's untrusted size hints can cause. */
   private static final long MOST_EXPECTED = 1 << 20;
 
   private final Engine engine;
@@ -57,11 +57,10 @@ public final class Loader implements RdbVisitor {
   private Database database;
 
   /**
-   * A loader.
+   * Creates a loader.
    *
-   * @param databases that the keys go into
-   * @param now milliseconds since 1970
-   * @param listener is told of keys, and not of the end
+   * @param now Unix time in milliseconds
+   * @param listener is notified only of expired keys
    */
   public Loader(
       Engine engine,
@@ -89,7 +88,7 @@ public final class Loader implements RdbVisitor {
     }
   }
 
-  /** What the dump says of itself. */
+  /** The file's auxiliary fields. */
   public Map<String, String> notes() {
     return notes;
   }
@@ -141,7 +140,7 @@ public final class Loader implements RdbVisitor {
     progress.loaded();
   }
 
-  /** Takes what {@link Batches} has collected. */
+  /** Applies one batch from {@link Batches}. */
   public void take(Object[] batch) throws IOException {
     KeyDelay.pass(delayMicros * batch.length, () -> !progress.isActive());
     for (int i = 0; i < batch.length; i++) {

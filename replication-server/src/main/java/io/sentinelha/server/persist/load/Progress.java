@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** How far reading a file has come. Written by one thread, read by the engine's. */
+/** The progress of a load, for INFO. The loading thread writes it; the engine's thread reads it. */
 public final class Progress {
   private volatile boolean active;
   private volatile long startedMillis;
@@ -54,7 +54,7 @@ public final class Progress {
     return keysExpired.get();
   }
 
-  /** What INFO tells while it is active. */
+  /** Writes the {@code loading_*} fields. */
   public void info(BiConsumer<String, Object> line, long nowMillis) {
     long seconds = Math.max(0, nowMillis - startedMillis) / 1000;
     line.accept("loading_start_time", startedMillis / 1000);

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Reads files one after the other while the server goes on answering, or all at once. */
+/** Loads a sequence of files, either in time slices between client requests or all at once. */
 public final class Recovery {
 
-  /** For how long at a time nobody is answered. */
+  /** How long one slice may block clients. */
   private static final long SLICE_NANOS = 5_000_000;
 
   private static final long IDLE_MILLIS = 1;
 
-  /** Is told, once, how it ended. */
+  /** Is notified once, when loading succeeds or fails. */
   public interface Listener {
     void ended(@Nullable IOException failure);
   }
 
-  /** The files; making a stage may fail. */
+  /** Opens one file when its turn comes. */
   public interface Source {
     LoadStage open() throws IOException;
   }
@@ -34,7 +34,7 @@ public final class Recovery {
     this.listener = listener;
   }
 
-  /** Reads a bit now, and the rest bit by bit between commands. */
+  /** Loads for one time slice, and schedules the next. */
   public void slice() {
     engine.updateTime();
     IOException failure = null;
@@ -54,12 +54,12 @@ public final class Recovery {
     }
   }
 
-  /** Reads everything here and now. */
+  /** Loads everything synchronously. */
   public void runNow() {
     IOException failure = null;
     try {
       while (!step(Long.MAX_VALUE)) {
-        Thread.onSpinWait(); // The other thread has not unpacked the next keys yet.
+        Thread.onSpinWait(); // The helper thread has not decoded the next batch yet.
       }
     } catch (IOException e) {
       failure = e;
@@ -75,7 +75,7 @@ public final class Recovery {
     }
   }
 
-  /** Returns whether all is read. */
+  /** Returns whether all files are loaded. */
   private boolean step(long endNanos) throws IOException {
     while (true) {
       LoadStage running = stage;

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the commands of a file. One that is refused is told, and the next one is run, as Redis does:
- * a file may hold such a command because a server once ran it on other data. What would put other
- * data in the place of those that were written ends the loading.
+ * Executes AOF commands and handles their errors. As in Redis, a failed command is logged and
+ * skipped. Errors that would corrupt the data, such as a failed SELECT, abort the load.
  */
 final class Replay {
 
@@ -34,10 +33,10 @@ final class Replay {
   }
 
   /**
-   * Runs a command.
+   * Executes one command.
    *
-   * @param offset of it, or of the transaction that it ends
-   * @throws IOException if the file cannot be loaded
+   * @param offset the file offset of the command, or of its transaction
+   * @throws IOException if the load must be aborted
    */
   void run(Args args, long offset) throws IOException {
     long errors = client.reply().errors();
@@ -69,7 +68,7 @@ final class Replay {
     return behaviour != null && behaviour.get().equals("panic");
   }
 
-  /** The file is at its end. */
+  /** Logs the number of failed commands at the end of the file. */
   void end() {
     if (refused > 0) {
       log.error("{}: {} commands failed while it was loaded", path, refused);

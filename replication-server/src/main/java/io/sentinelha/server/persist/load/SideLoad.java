@@ -17,20 +17,19 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dump of a master that is read into databases of its own while the data so far are served. A
- * helper does all the work: it unpacks the dump, fills the databases, which nobody else knows
- * before it is complete, and writes the dump to a file, if that is wanted. Clients notice nothing
- * of it.
+ * Loads a master's RDB into separate databases while the current data is still served. A helper
+ * thread decodes it, fills the databases and optionally writes it to a file, so clients are not
+ * delayed.
  */
 public final class SideLoad {
 
-  /** The helper is asked so often how far it is. */
+  /** How often to poll the helper thread for completion. */
   private static final long LOOK_MILLIS = 1;
 
-  /** Is told once how it ended, unless it was cancelled. */
+  /** Is notified once when the load ends, unless it is cancelled. */
   @FunctionalInterface
   public interface Listener {
-    /** The failure is null if all was read. */
+    /** The failure is null on success. */
     void ended(@Nullable IOException failure);
   }
 
@@ -47,11 +46,10 @@ public final class SideLoad {
   private volatile boolean over;
 
   /**
-   * Begins.
+   * Starts the load.
    *
-   * @param in the dump, which arrives while it is read
-   * @param size of it; {@link Long#MAX_VALUE} if that is not known
-   * @param file that it is written to as well; null for none
+   * @param size the RDB size, or {@link Long#MAX_VALUE} if unknown
+   * @param file where to also write the RDB; null for no file
    */
   public SideLoad(
       Engine engine,
@@ -66,7 +64,7 @@ public final class SideLoad {
     this.databases = engine.databases().aside();
     this.spool = file == null ? null : new Spool(in, file);
     InputStream source = spool == null ? in : spool;
-    // How large it is, is the master's word: no memory is taken on it.
+    // Do not allocate memory on the strength of the size that the master announced.
     RdbInput input = RdbInput.of(source, Long.MAX_VALUE, Limits.SAVED);
     long now = engine.now();
     loader =
@@ -84,10 +82,10 @@ public final class SideLoad {
     engine.scheduler().after(LOOK_MILLIS, this::look);
   }
 
-  // --- The helper ---
+  // --- The helper thread ---
 
   private void read(InputStream in, RdbInput input, ValueReader values) {
-    Naps naps = new Naps(); // All of it is one task of the helper.
+    Naps naps = new Naps(); // The load is a single task, so it must yield on its own.
     naps.begin();
     Batches batches =
         new Batches() {
@@ -136,7 +134,7 @@ public final class SideLoad {
     listener.ended(problem);
   }
 
-  /** Gives it up; whoever fills the stream must end it. Nothing is heard of it any more. */
+  /** Cancels the load without notifying the listener. The caller must end the input stream. */
   public void cancel() {
     over = true;
     progress.end();
@@ -144,14 +142,14 @@ public final class SideLoad {
     helper.execute(() -> databases.forEach(Database::clear));
   }
 
-  /** The file that it came in is of no use. */
+  /** Deletes the file copy, if any. */
   public void deleteFile() {
     if (spool != null) {
       helper.execute(spool::delete);
     }
   }
 
-  /** The file that it is written to as well; null for none. */
+  /** The file copy, or null if there is none. */
   public @Nullable Spool file() {
     return spool;
   }
@@ -168,19 +166,18 @@ public final class SideLoad {
     return progress;
   }
 
-  /** Keys that have been read. */
   public long keys() {
     return progress.keysLoaded();
   }
 
-  /** The database that the master's stream goes on in. */
+  /** The database that the master's replication stream has selected. */
   public int streamDatabase() {
     Map<String, String> notes = loader.notes();
     try {
       int number = Integer.parseInt(notes.getOrDefault("repl-stream-db", "0"));
       return number >= 0 && number < databases.size() ? number : 0;
     } catch (NumberFormatException e) {
-      return 0; // The stream says SELECT itself before it counts.
+      return 0; // The master will send SELECT before the first write.
     }
   }
 }

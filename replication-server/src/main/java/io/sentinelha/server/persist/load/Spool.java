@@ -11,20 +11,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A dump that is read as it arrives and written to a file on the way. Read, made safe and deleted
- * by a helper; the engine's thread asks what has become of it. A disk that fails costs the file and
- * nothing else.
+ * An input stream that copies a master's RDB to a file while it is being loaded. A disk error loses
+ * the file but does not fail the load. A helper thread does all I/O; the engine's thread only polls
+ * the state.
  */
 public final class Spool extends FilterInputStream {
 
   private static final Logger log = LoggerFactory.getLogger(Spool.class);
 
-  /** What has become of the file. */
+  /** The state of the file. */
   public enum State {
     GROWING,
-    /** All of it is on disk. */
+    /** Complete and synced. */
     SAFE,
-    /** It is incomplete, and there no more. */
+    /** Deleted, or never written. */
     GONE
   }
 
@@ -85,7 +85,7 @@ public final class Spool extends FilterInputStream {
     delete();
   }
 
-  /** All has been read: sees to it that it is on disk. */
+  /** Syncs the file once the whole RDB has been read. */
   void makeSafe() {
     NewFile whole = file;
     if (whole == null) {

@@ -1,4 +1,4 @@
-/** Reads dumps and append-only files into databases, a slice at a time. */
+/** Loads RDB and AOF files into databases, in time slices or on a helper thread. */
 @NullMarked
 package io.sentinelha.server.persist.load;
 

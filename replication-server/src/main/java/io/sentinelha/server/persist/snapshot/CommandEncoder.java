@@ -11,7 +11,7 @@ import io.sentinelha.server.store.Items;
 import java.io.IOException;
 import java.util.List;
 
-/** A snapshot as commands that make the same data: {@code aof-use-rdb-preamble no}. */
+/** Encodes a snapshot as commands that recreate the data, for {@code aof-use-rdb-preamble no}. */
 public final class CommandEncoder implements SnapshotEncoder {
 
   private static final byte[] FUNCTION = "FUNCTION".getBytes(ISO_8859_1);
@@ -24,11 +24,6 @@ public final class CommandEncoder implements SnapshotEncoder {
   private final List<byte[]> functions;
   private final Encoder out = new Encoder();
 
-  /**
-   * An encoder.
-   *
-   * @param functions sources of libraries of functions
-   */
   public CommandEncoder(RdbOutput.Sink sink, List<byte[]> functions) {
     this.sink = sink;
     this.functions = functions;

@@ -6,12 +6,12 @@ import io.sentinelha.server.store.Keyspace;
 import java.util.List;
 
 /**
- * The keys of a database at one instant. The table stays the same even if the database gets another
- * one later, by FLUSHALL or SWAPDB.
+ * One database at the start of a snapshot. It refers to the key table itself, so a later FLUSHALL
+ * or SWAPDB does not affect it.
  */
 public record Cut(int index, Keyspace keys, long size, long expiring) {
 
-  /** All databases that are not empty. */
+  /** Captures all non-empty databases. */
   public static List<Cut> of(Engine engine) {
     return engine.databases().stream().filter(db -> db.keys().size() > 0).map(Cut::of).toList();
   }

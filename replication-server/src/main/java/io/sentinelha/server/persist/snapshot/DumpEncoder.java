@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot in the format of dumps. */
+/** Encodes a snapshot in the RDB format. */
 public final class DumpEncoder implements SnapshotEncoder {
 
   private final RdbWriter writer;
@@ -22,10 +22,10 @@ public final class DumpEncoder implements SnapshotEncoder {
   private final Map<Integer, Cut> sizes = new HashMap<>();
 
   /**
-   * An encoder of the data as they are now.
+   * Creates an encoder.
    *
-   * @param notes in order
-   * @param access what an item says about its use, if that is to be written
+   * @param notes the auxiliary fields, in order
+   * @param access decodes the LRU/LFU data of items; null to omit that data
    */
   public DumpEncoder(
       RdbOutput out,

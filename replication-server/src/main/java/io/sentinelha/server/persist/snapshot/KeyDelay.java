@@ -6,7 +6,7 @@ import io.sentinelha.server.engine.Registry;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Redis' settings that slow saving and loading down, so that a test can act in the middle. */
+/** Redis's hidden settings that slow down saving and loading, so that tests can intervene. */
 public enum KeyDelay {
   SAVE("rdb-key-save-delay"),
   LOAD("key-load-delay");
@@ -26,7 +26,7 @@ public enum KeyDelay {
     }
   }
 
-  /** Microseconds for each key. Below 0 they mean a fraction of one, which is not waited for. */
+  /** The delay per key. Negative values, which mean fractions of a microsecond, count as 0. */
   public long micros(Settings settings) {
     return settings.find(directive) instanceof LongSetting delay ? Math.max(0, delay.value()) : 0;
   }

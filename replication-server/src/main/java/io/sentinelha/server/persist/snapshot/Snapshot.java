@@ -11,17 +11,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All data as they are at one instant, written while commands go on. The cut is between two
- * commands and takes no time. Then the tables are walked through in small slices; an item that is
- * about to change is handed over ahead of the walk. What is handed over does not change before it
- * has been written: copies of records, and frozen values. So the owner of the data only collects
- * them, and a helper thread turns them into bytes and waits for disks.
+ * A point-in-time snapshot that is written while commands keep running, without fork.
+ *
+ * <p>The engine's thread scans the key tables in short slices. An item that is about to be modified
+ * is captured first, ahead of the scan. Captured items are copies or frozen values, so a helper
+ * thread can safely encode and write them.
  */
 final class Snapshot {
 
   private static final int BATCH = 256;
 
-  /** While the helper is behind by so many batches, the walk pauses; commands do not. */
+  /** The scan pauses while the helper is this many batches behind. Commands do not. */
   private static final int MOST_PENDING = 16;
 
   private final Engine engine;
@@ -37,14 +37,14 @@ final class Snapshot {
   private int walking;
   private volatile boolean cancelled;
 
-  /** Between completing it and giving it up. */
+  /** Makes completion and cancellation mutually exclusive. */
   private final Object fate = new Object();
 
   private volatile boolean over;
   private volatile @Nullable Throwable failure;
   private int encodedDatabase = -1;
 
-  /** The cut is now. */
+  /** Starts a snapshot of the current data. */
   Snapshot(Engine engine, Executor helper, SnapshotEncoder encoder, FanOut out) {
     this.engine = engine;
     this.helper = helper;
@@ -64,7 +64,7 @@ final class Snapshot {
     }
   }
 
-  /** Items of one database on their way to the helper. */
+  /** Batches the items of one database for the helper thread. */
   private final class Collector implements Consumer<Object> {
     private final int database;
     private Object[] batch = new Object[BATCH];
@@ -102,7 +102,7 @@ final class Snapshot {
     void run() throws IOException;
   }
 
-  /** On the helper thread. */
+  /** Runs on the helper thread. */
   private void encode(Step step) {
     if (cancelled || failure != null) {
       return;
@@ -128,10 +128,9 @@ final class Snapshot {
   }
 
   /**
-   * Walks on.
+   * Continues the scan for about {@code budgetNanos}.
    *
-   * @param budgetNanos after which it stops, or a little later
-   * @return whether the snapshot is over: complete, failed or cancelled
+   * @return whether the snapshot has completed, failed or been cancelled
    */
   boolean step(long budgetNanos) {
     if (failure != null && walking < cuts.size()) {
@@ -153,7 +152,7 @@ final class Snapshot {
     return over;
   }
 
-  /** The owner has seen that it is over. */
+  /** Releases the key tables after the snapshot has ended. */
   void close() {
     cuts.forEach(cut -> cut.keys().endSnapshot());
   }
@@ -171,7 +170,7 @@ final class Snapshot {
         });
   }
 
-  /** Once given up it may not take the place of what was written since. */
+  /** A cancelled snapshot must not replace a file that was written since. */
   private void finish() throws IOException {
     synchronized (fate) {
       if (!cancelled) {
@@ -180,7 +179,7 @@ final class Snapshot {
     }
   }
 
-  /** Gives it up, unless it is complete. Its outputs are told soon. */
+  /** Cancels the snapshot unless it is complete. The output is aborted asynchronously. */
   void cancel() {
     synchronized (fate) {
       cancelled = true;
@@ -198,17 +197,15 @@ final class Snapshot {
         });
   }
 
-  /** Why it failed; null if it did not. */
+  /** The cause of the failure, or null. */
   @Nullable Throwable failure() {
     return failure;
   }
 
-  /** Keys that were written. */
   long written() {
     return written.get();
   }
 
-  /** Keys in all. */
   long total() {
     return cuts.stream().mapToLong(Cut::size).sum();
   }

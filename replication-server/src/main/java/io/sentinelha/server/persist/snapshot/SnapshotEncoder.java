@@ -2,15 +2,15 @@ package io.sentinelha.server.persist.snapshot;
 
 import java.io.IOException;
 
-/** Turns items into bytes: those of a dump, or commands that make the same data. */
+/** Serializes the items of a snapshot, in the RDB format or as commands. */
 public interface SnapshotEncoder {
 
   void begin() throws IOException;
 
-  /** What follows is in this database. */
+  /** The following items belong to this database. */
   void database(int index) throws IOException;
 
-  /** An item that nobody changes meanwhile. */
+  /** Encodes an item, which does not change during the call. */
   void item(Object item) throws IOException;
 
   void end() throws IOException;

@@ -3,19 +3,20 @@ package io.sentinelha.server.persist.snapshot;
 import java.io.IOException;
 
 /**
- * Where a snapshot goes. Called by the thread that encodes; it may wait, the others wait with it.
+ * The destination of a snapshot: a file or replica sockets. Called on the encoding thread, which it
+ * may block.
  */
 public interface SnapshotOutput {
 
-  /** The next bytes; good until this returns. */
+  /** Writes the next bytes. The array is valid only during the call. */
   void write(byte[] bytes, int from, int length) throws IOException;
 
-  /** All was written: what takes long before {@link #finish}. It may still be given up then. */
+  /** Does the slow part of completion, such as fsync. The snapshot can still be aborted. */
   default void prepare() throws IOException {}
 
-  /** All was written: makes it last. Short. */
+  /** Commits the snapshot, for example by renaming its file. Must be fast. */
   void finish() throws IOException;
 
-  /** There will be no more, and what came is of no use. Also after a failure of its own. */
+  /** Discards the output. Also called after the output itself has failed. */
   void abort();
 }

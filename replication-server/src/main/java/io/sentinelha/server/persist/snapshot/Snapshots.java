@@ -8,18 +8,18 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Makes {@link Snapshot}s, one at a time, and keeps them going. On the engine's thread. */
+/** Runs one {@link Snapshot} at a time, and schedules its slices on the engine's thread. */
 public final class Snapshots {
 
-  /** How long the walk may hold up commands at a time. */
+  /** How long one slice of the scan may block commands. */
   private static final long SLICE_NANOS = 400_000;
 
   private static final long PAUSE_MILLIS = 1;
 
-  /** Is told, on the engine's thread, how it ended. */
+  /** Is notified on the engine's thread when a snapshot ends. */
   @FunctionalInterface
   public interface Listener {
-    /** The failure is null if all went well. */
+    /** The failure is null on success. */
     void ended(@Nullable Throwable failure);
   }
 
@@ -39,11 +39,7 @@ public final class Snapshots {
     return active != null;
   }
 
-  /**
-   * Begins one: the data as they are now go to all outputs.
-   *
-   * @param encoder makes the encoder for a sink of bytes
-   */
+  /** Starts a background snapshot of the current data. */
   public void begin(
       Function<RdbOutput.Sink, SnapshotEncoder> encoder,
       List<SnapshotOutput> outputs,
@@ -59,7 +55,7 @@ public final class Snapshots {
   }
 
   private void schedule() {
-    if (!scheduled) { // It may still be, for one that was given up.
+    if (!scheduled) { // The step of a cancelled snapshot may still be scheduled.
       scheduled = true;
       engine.scheduler().after(PAUSE_MILLIS, this::step);
     }
@@ -84,7 +80,7 @@ public final class Snapshots {
     }
   }
 
-  /** Gives up the one in progress, if there is one. Its listener hears nothing. */
+  /** Cancels the running snapshot, if any, without notifying its listener. */
   public void cancel() {
     Snapshot running = active;
     if (running != null) {
@@ -94,7 +90,7 @@ public final class Snapshots {
     }
   }
 
-  /** Writes one here and now, while everybody waits. */
+  /** Writes a snapshot synchronously, which blocks all clients. */
   public void writeNow(Function<RdbOutput.Sink, SnapshotEncoder> encoder, SnapshotOutput output)
       throws IOException {
     boolean done = false;
@@ -116,13 +112,13 @@ public final class Snapshots {
     }
   }
 
-  /** Keys that the one in progress has written; 0 if there is none. */
+  /** The number of keys that the running snapshot has written, or 0. */
   public long keysWritten() {
     Snapshot running = active;
     return running == null ? 0 : running.written();
   }
 
-  /** Keys of the one in progress; 0 if there is none. */
+  /** The number of keys in the running snapshot, or 0. */
   public long keysTotal() {
     return active == null ? 0 : keysTotal;
   }

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A stream as commands that make it. */
+/** Encodes a stream value as the commands that recreate it, for an AOF rewrite. */
 final class StreamCommands {
 
   private final Encoder out;
@@ -27,7 +27,7 @@ final class StreamCommands {
     this.key = key;
   }
 
-  /** Begins a command: some words, with the key behind the first of {@code beforeKey}. */
+  /** Starts a command of {@code words} arguments, and writes {@code beforeKey} and the key. */
   private void begin(int words, String... beforeKey) throws IOException {
     pass.now();
     out.array(words);
@@ -71,7 +71,7 @@ final class StreamCommands {
     word("ENTRIESADDED");
     word(stream.entriesAdded());
     word("MAXDELETEDID");
-    // XSETID takes none behind the last id, though it may be set back before one itself.
+    // XSETID rejects a MAXDELETEDID above the last ID, although XSETID can produce that state.
     StreamId deleted = stream.maxDeletedId();
     word((deleted.isAfter(stream.lastId()) ? stream.lastId() : deleted).toString());
     List<ConsumerGroup> groups = new ArrayList<>();

@@ -14,7 +14,7 @@ import io.sentinelha.server.store.collection.ZsetValue;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.io.IOException;
 
-/** A value as commands that make it, some elements in each. */
+/** Encodes a collection as the commands that recreate it, with up to 64 elements per command. */
 final class ValueCommands {
 
   private static final long MOST_ELEMENTS = 64;
@@ -23,7 +23,7 @@ final class ValueCommands {
   private static final byte[] ZADD = ascii("ZADD");
   private static final byte[] HMSET = ascii("HMSET");
 
-  /** Hands over what was encoded. */
+  /** Flushes the encoded bytes to the output. */
   interface Pass {
     void now() throws IOException;
   }
@@ -58,7 +58,7 @@ final class ValueCommands {
     }
   }
 
-  /** Begins another command when one is full, or with the first element. */
+  /** Starts a new command at the first element, and whenever the current command is full. */
   private void element(byte[] command, long index, long size, int words) throws IOException {
     if (index % MOST_ELEMENTS == 0) {
       pass.now();

@@ -1,4 +1,4 @@
-/** The data of one instant, encoded while commands go on. */
+/** Point-in-time snapshots that are encoded while commands keep running. */
 @NullMarked
 package io.sentinelha.server.persist.snapshot;
 
