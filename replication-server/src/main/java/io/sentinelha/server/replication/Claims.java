@@ -16,20 +16,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What replicas say that they have, before they ask for our data. If we were started again and one
- * has more than we came back with, it is told so, and others must not confirm what we write. Only
- * for an unmanaged master: a managed one needs a view change after a restart.
+ * Detects that this master restarted with less data than a replica has, from the positions that
+ * replicas report in the handshake. It then replies LOSTWRITES and stops confirming writes. Applies
+ * only to an unmanaged master: a managed one needs a view change after a restart.
  *
  * @see LostWrites the replica's side
  */
 final class Claims {
 
-  /** A history up to an offset. */
+  /** A replication ID and offset that a replica reports. */
   private record Claim(String id, long offset) {}
 
   private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
-  /** Beyond so many, more addresses tell nothing new. */
+  /** The most replica addresses to record; one is enough to block confirmations. */
   private static final int MOST_AWAITED = 16;
 
   private final Engine engine;
@@ -39,7 +39,7 @@ final class Claims {
   private final SyncedWrites synced;
   private Rank began = Rank.NONE;
 
-  /** Offsets go on through all histories, so who has more is beyond this one. */
+  /** The offset at start-up. Offsets continue across IDs, so a replica with more is beyond it. */
   private long beganAt;
 
   private boolean hasWarned;
@@ -52,7 +52,7 @@ final class Claims {
     this.synced = synced;
   }
 
-  /** The data have been loaded. */
+  /** Records the rank and offset of the loaded data. */
   void start(long fencedIn) {
     began = ranking.asMaster(fencedIn);
     beganAt = ranking.rank() == null ? history.offset() : began.offset();
@@ -63,20 +63,23 @@ final class Claims {
     }
   }
 
-  /** We have another role: whoever chose it has looked at what the replicas have. */
+  /**
+   * Clears the recorded replicas. The supervisor or operator who changed the role has already
+   * compared their data.
+   */
   void forget() {
     ranking.await(List.of());
   }
 
-  /** A replica follows, so it has nothing more to keep. */
+  /** A replica has agreed to sync, so it no longer holds writes that this master lacks. */
   void follows(String replica) {
     ranking.await(ranking.awaited().stream().filter(other -> !other.equals(replica)).toList());
   }
 
-  /** From one that helped to acknowledge writes up to there. */
+  /** Checks the position of a replica that helped to confirm writes up to there. */
   void checkHistory(String replica, String text) {
     Claim claim = read(text);
-    // Only one history before ours is known by name; offsets go on through all restarts.
+    // Only the previous replication ID is known, but offsets continue across all restarts.
     if (claim != null
         && !history.has(claim.id, claim.offset)
         && claim.offset >= history.secondOffset()
@@ -86,8 +89,8 @@ final class Claims {
   }
 
   /**
-   * From one that may never have met us. It is believed only where that costs nothing: we have
-   * confirmed nothing since our start.
+   * Checks the position and rank of a replica that may never have replicated from this master. The
+   * claim is trusted only while this master has confirmed no write since it started.
    */
   void checkHolding(String replica, String text) {
     int colon = text.lastIndexOf(':');
@@ -97,14 +100,15 @@ final class Claims {
       return;
     }
     if (history.has(claim.id, claim.offset)) {
-      ranking.raiseTo(rank); // Its own may be lost, as when only the dump was moved here.
+      // The rank file may be missing, as when only the RDB file was copied here.
+      ranking.raiseTo(rank);
       began = rank;
     } else if (!claim.id.equalsIgnoreCase(history.id()) && claim.offset > beganAt) {
       throw outdated(replica);
     }
   }
 
-  /** Null if it is not for us to say, or not yet. */
+  /** Parses {@code id:offset}. Returns null on a replica, a managed server, or while loading. */
   private @Nullable Claim read(String text) {
     int colon = text.lastIndexOf(':');
     if (engine.isReplica() || engine.keys().isLoading() || participant.isManaged() || colon < 0) {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The history across a restart: dumps and append-only files say which one they belong to, so that
- * replicas go on after it, and so that a replica goes on with its master.
+ * Preserves the replication ID and offset across a restart by storing them in the RDB file and the
+ * AOF, so that both masters and replicas can resume with a partial resync.
  */
 final class Continuity implements LoadListener {
 
@@ -43,7 +43,7 @@ final class Continuity implements LoadListener {
     persistence.onLoad(this);
   }
 
-  /** Where the data are now; null if others would not have the same there. */
+  /** The current position, or null if there is no backlog or the data does not match it exactly. */
   private @Nullable StreamPosition position() {
     if (!parts.stream().exists() || !parts.upstream().isExact()) {
       return null;
@@ -55,7 +55,7 @@ final class Continuity implements LoadListener {
         history.id(), history.offset(), Math.max(0, database), history.offset());
   }
 
-  /** Replicas that go on from the dump still have the key. */
+  /** Propagates a DEL, because replicas that resume with a partial resync still have the key. */
   @Override
   public void expired(int database, byte[] key) {
     if (parts.engine().isReplica()) {

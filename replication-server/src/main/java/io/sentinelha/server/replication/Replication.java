@@ -34,7 +34,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Replication, both ways, as a family of commands. Registers before {@link Persistence}. */
+/**
+ * The entry point to replication: creates the components of both roles and registers their commands
+ * and hooks. Must be registered before {@link Persistence}.
+ */
 public final class Replication implements CommandFamily {
 
   private static final CommandError NO_KEYS =
@@ -44,7 +47,7 @@ public final class Replication implements CommandFamily {
   private final ReplicationSettings settings = new ReplicationSettings();
   private @Nullable Parts parts;
 
-  /** What needs an engine. */
+  /** The components that are created at registration, when the engine is available. */
   record Parts(
       Engine engine,
       History history,
@@ -167,7 +170,7 @@ public final class Replication implements CommandFamily {
         .endOfTurn(replicas::endOfTurn);
   }
 
-  /** Replicas are heard in the middle of a slow script; timers wait for its end. */
+  /** Defers a task until a busy script ends. ACKs are processed during a script; timers are not. */
   private static Runnable afterScript(Engine engine, Runnable task) {
     return () -> {
       if (engine.executor().isInScript()) {
@@ -178,7 +181,7 @@ public final class Replication implements CommandFamily {
     };
   }
 
-  /** A replica only listens: what it has to say is no request about keys. */
+  /** Rejects keyspace commands on a replica's replication connection. */
   private static @Nullable CommandError keepsToItself(Client client, Command command, Args args) {
     boolean aboutKeys =
         client.feed() != null
@@ -188,22 +191,21 @@ public final class Replication implements CommandFamily {
     return aboutKeys ? NO_KEYS : null;
   }
 
-  /** The engine's thread has done its last work: nobody waits for a snapshot any more. */
+  /** Closes the link to the master and cancels full syncs, at shutdown. */
   public void close() {
     parts().upstream().close();
     parts().fullSyncs().close();
   }
 
   /**
-   * Says what connects to a master.
+   * Sets how to connect to a master.
    *
-   * @param helper a thread that reads and unpacks dumps, and does nothing else
+   * @param helper a thread dedicated to loading the master's RDB
    */
   public void connectBy(Dialer dialer, Executor helper) {
     parts().upstream().connectBy(dialer, helper);
   }
 
-  /** Its parts, once it has registered. */
   Parts parts() {
     Parts all = parts;
     if (all == null) {

@@ -12,7 +12,7 @@ import io.sentinelha.server.replication.stream.ReplicationStream;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** INFO replication and ROLE, which tell of both sides. */
+/** Builds INFO replication and the reply to ROLE, for both roles. */
 final class ReplicationInfo {
 
   private ReplicationInfo() {}
@@ -71,7 +71,7 @@ final class ReplicationInfo {
     }
   }
 
-  /** What the stream takes. Beyond the backlog it is there only because replicas lag. */
+  /** Writes the memory fields. The buffer exceeds the backlog size only while replicas lag. */
   static void memory(
       ReplicationStream stream, ReplicationSettings settings, BiConsumer<String, Object> line) {
     long backlog = Math.min(stream.length(), settings.backlogSize.value());

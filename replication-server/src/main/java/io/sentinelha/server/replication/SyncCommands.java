@@ -27,7 +27,7 @@ import io.sentinelha.server.replication.view.Participant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** REPLCONF, PSYNC and SYNC: what replicas say to us. */
+/** Handles the commands that replicas send to their master: REPLCONF, PSYNC and SYNC. */
 final class SyncCommands {
 
   private static final Logger log = LoggerFactory.getLogger(SyncCommands.class);
@@ -67,7 +67,7 @@ final class SyncCommands {
     for (int i = 1; i < args.count(); i += 2) {
       if (args.is(i, "ACK")) {
         acknowledge(call, i + 1);
-        return; // Nobody answers it.
+        return; // ACK has no reply.
       }
       if (args.is(i, "GETACK")) {
         if (call.client().attachment(LinkRole.class) == LinkRole.MASTER) {
@@ -82,7 +82,7 @@ final class SyncCommands {
       if (args.is(i, LostWrites.OPTION)) {
         claims.checkHistory(nameOf(call), args.text(i + 1));
       } else if (args.is(i, LostWrites.INHERITED)) {
-        // One that was promoted has what it was chosen with, be it less by an operator's order.
+        // Skip the check on a promoted master: an operator may have chosen it despite less data.
         if (synced.isOn() && !upstream.wasPromoted()) {
           claims.checkHistory(nameOf(call), args.text(i + 1));
         }
@@ -141,12 +141,12 @@ final class SyncCommands {
       announced.snapshotOnly = number(args, at + 1, 1) == 1;
     } else if (args.is(at, Fetch.OPTION)) {
       announced.fencedIn = number(args, at + 1, Long.MAX_VALUE);
-    } else if (!args.is(at, "version")) { // Newer replicas tell it; nothing here depends on it.
+    } else if (!args.is(at, "version")) { // Newer replicas send their version, which is ignored.
       throw CommandError.latin("ERR Unrecognized REPLCONF option: " + args.printed(at));
     }
   }
 
-  /** It is told to others in lines, which it must not break. */
+  /** Rejects characters that would break the INFO line in which the address appears. */
   private static String address(String text) {
     if (text.chars().anyMatch(c -> c <= ' ' || c == ',' || c == '=' || c >= 127)) {
       throw CommandError.of("ERR REPLCONF ip-address is neither an address nor a host name");
@@ -203,11 +203,11 @@ final class SyncCommands {
     }
   }
 
-  /** The checks that come before offsets are looked at, in Redis' order. */
+  /** Runs the checks that precede the offset comparison, in Redis's order. */
   private boolean mayBegin(Call call) {
     Args args = call.args();
     if (call.client().feed() != null || call.client().isMonitor()) {
-      return false; // It has begun already.
+      return false; // Already a replica or a monitor.
     }
     if (args.count() > 3 && args.is(3, "FAILOVER")) {
       takeOver(call);
@@ -229,21 +229,21 @@ final class SyncCommands {
       throw CommandError.of("NOMASTERLINK Can't SYNC while not connected with my master");
     }
     claims.follows(nameOf(call));
-    // What is in the reply buffer was said before, so it goes before what we hand over ourselves.
+    // Flush earlier replies first: the sync writes directly to the transport.
     call.reply().drain();
     log.info("Replica {} asks for synchronization", call.client().transport().remote());
     return true;
   }
 
   /**
-   * Another fenced replica wants the end of the stream. A full sync may replace its data, so we
-   * must have all of them, and nobody else may have said since what is to become of ours.
+   * Checks a fetch by another fenced replica. A full sync may replace the caller's data, so this
+   * server must have all of that data and must still be fenced in the same epoch.
    */
   private void checkFetch(Call call) {
     Args args = call.args();
     long epoch = announcement(call.client()).fencedIn;
     if (participant.state().isWaitingIn(epoch)) {
-      return; // The caller checks that it gets the data that the leader named.
+      return; // The caller verifies that it gets the data that the leader named.
     }
     if (!upstream.fencing().isUp() || upstream.fencing().epoch() != epoch) {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
@@ -253,7 +253,7 @@ final class SyncCommands {
     }
   }
 
-  /** Our master hands its part over to us. */
+  /** Handles PSYNC FAILOVER, with which the master asks this replica to take over. */
   private void takeOver(Call call) {
     String id = call.args().text(1);
     log.info("Failover request received for replid {}.", call.args().printed(1));

@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a server with replicas does once a second. */
+/**
+ * Periodic replication work, once a second: pings replicas, disconnects those that time out, starts
+ * pending full syncs and frees an unused backlog.
+ */
 final class Upkeep {
 
   private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
@@ -23,7 +26,7 @@ final class Upkeep {
     this.settings = settings;
   }
 
-  /** Ten times a second. */
+  /** Called every 100 ms. */
   void cron() {
     Engine engine = parts.engine();
     if (engine.now() - lastMillis < SECOND_MILLIS && engine.now() >= lastMillis) {
@@ -44,7 +47,7 @@ final class Upkeep {
     freeStream();
   }
 
-  /** Nobody has wanted the stream for long: its memory is worth more. */
+  /** Frees the backlog after {@code repl-backlog-ttl} without replicas. */
   private void freeStream() {
     long seconds = settings.backlogTtl.value();
     long idle = parts.engine().now() - parts.replicas().noneSinceMillis();
@@ -56,7 +59,7 @@ final class Upkeep {
         || idle <= TimeUnit.SECONDS.toMillis(seconds)) {
       return;
     }
-    // What is written from here on is not counted, so the same id would promise too much.
+    // Further writes do not advance the offset, so the old ID must not allow a partial resync.
     parts.history().renew(parts.engine().newId());
     parts.stream().free();
     log.info("Replication backlog freed after {} seconds without connected replicas.", seconds);

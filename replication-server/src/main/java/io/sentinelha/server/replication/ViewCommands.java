@@ -16,7 +16,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** REPLICATION PROMISE, LEAD, ADD and REMOVE: the commands of the failover protocol. */
+/**
+ * Handles REPLICATION PROMISE, LEAD, ADD and REMOVE, the commands of the lossless failover
+ * protocol.
+ */
 final class ViewCommands {
 
   private static final Logger log = LoggerFactory.getLogger(ViewCommands.class);
@@ -48,7 +51,7 @@ final class ViewCommands {
     call.reply().ok();
   }
 
-  /** REPLICATION LEAD view run-id. A restart since the promise may have cost data. */
+  /** REPLICATION LEAD view run-id. The run ID reveals a restart, and so possible data loss. */
   void lead(Call call) {
     View view = argument(call, "view", ViewText::view);
     ServerState state = participant.state();
@@ -59,7 +62,7 @@ final class ViewCommands {
       boolean sameProcess = call.args().text(3).equals(parts.engine().runId());
       Optional<ServerState> leading = state.lead(view, sameProcess, participant.position());
       require(participant.save(leading.orElseThrow(() -> stale(view.term(), state))));
-      parts.replicas().disconnectAll(); // They must ask again to learn the term.
+      parts.replicas().disconnectAll(); // Replicas learn the term when they reconnect.
       log.warn("Leading view {}", view);
     }
     call.reply().ok();

@@ -1,9 +1,7 @@
 /**
- * Replication: our history and its stream, the replicas that follow us, the master that we follow.
- * Pure but for what it is given: it sees clients and their transports, no sockets. All on the
- * engine's thread.
- *
- * <p>Uses {@code engine}, {@code persist} and {@code rdb}.
+ * Redis-compatible replication in both roles, plus synchronous replication and the server's side of
+ * the lossless failover protocol. Runs on the engine's thread, and uses transports rather than
+ * sockets.
  */
 @NullMarked
 package io.sentinelha.server.replication;

@@ -3,7 +3,10 @@ package io.sentinelha.server.replication.master;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.stream.OwnStream;
 
-/** Asks replicas how far they are: once for all who want to know in a turn. */
+/**
+ * Sends REPLCONF GETACK to the replicas, at most once per event loop iteration however many clients
+ * are waiting.
+ */
 public final class Acknowledgements {
 
   private final Engine engine;
@@ -16,7 +19,7 @@ public final class Acknowledgements {
     this.own = own;
   }
 
-  /** Somebody waits for replicas. */
+  /** Requests a GETACK at the end of this iteration. */
   void ask() {
     wanted = true;
   }
@@ -31,7 +34,7 @@ public final class Acknowledgements {
     return endOfStream + 1;
   }
 
-  /** At the end of a turn. In a pause nothing goes into the stream, so that offsets stand still. */
+  /** Sends the pending request, unless writes are paused: the offset must not advance then. */
   public void endOfTurn() {
     if (wanted && !engine.pause().isActive()) {
       wanted = false;

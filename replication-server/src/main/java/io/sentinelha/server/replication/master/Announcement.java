@@ -3,33 +3,33 @@ package io.sentinelha.server.replication.master;
 import io.sentinelha.quorum.view.Term;
 import io.sentinelha.resp.server.Client;
 
-/** What a client has said of itself with REPLCONF before it becomes a replica. */
+/** What a replica has declared about itself with REPLCONF before PSYNC. */
 public final class Announcement {
 
   public int port;
 
-  /** Empty if it has not said one: it is where its connection comes from. */
+  /** The announced IP address; empty to use the peer address of the connection. */
   public String ip = "";
 
-  /** It finds the end of a snapshot whose length nobody has told. */
+  /** {@code capa eof}: accepts an RDB that ends with a mark instead of having a known length. */
   public boolean takesStreamedSnapshot;
 
   public boolean knowsPsync2;
 
-  /** It wants the snapshot and nothing of what follows. */
+  /** {@code rdb-only}: wants the RDB without the replication stream. */
   public boolean snapshotOnly;
 
-  /** In which it is fenced, if it asks for the end of the stream; else 0. */
+  /** The epoch in which it is fenced, if it fetches from this replica; otherwise 0. */
   public long fencedIn;
 
-  /** Its id in the failover protocol; empty unless it was told the term that this master leads. */
+  /** Its member ID in the failover protocol; empty unless this master has sent it the view. */
   public String member = "";
 
   public Term toldTerm = Term.NONE;
 
   public Announcement() {}
 
-  /** Where the replica behind this connection can be reached. */
+  /** The replica's announced or observed host. */
   String host(Client client) {
     if (!ip.isEmpty()) {
       return ip;
@@ -39,7 +39,7 @@ public final class Announcement {
     return (colon < 0 ? remote : remote.substring(0, colon)).replace("[", "").replace("]", "");
   }
 
-  /** The same with the port. */
+  /** The replica's {@code host:port}. */
   public String name(Client client) {
     return host(client) + ":" + (port > 0 ? Integer.toString(port) : "<unknown-replica-port>");
   }

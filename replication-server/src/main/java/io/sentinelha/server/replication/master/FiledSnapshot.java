@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot in a file, for replicas that must be told its length first, and for those that come
- * while it is being made. Nobody but replicas reads the file; it is removed when all have it open.
+ * A full sync snapshot in a temporary file. It serves replicas that need the length in advance, and
+ * those that arrive while it is being written. The file is deleted once all transfers have opened
+ * it.
  */
 final class FiledSnapshot implements SnapshotOutput {
 
@@ -31,7 +32,7 @@ final class FiledSnapshot implements SnapshotOutput {
     this.file = NewFile.open(path, path, false);
   }
 
-  // --- On the thread that encodes ---
+  // --- On the encoding thread ---
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
@@ -53,12 +54,12 @@ final class FiledSnapshot implements SnapshotOutput {
 
   // --- On the engine's thread ---
 
-  /** The complete file as one more replica gets it. */
+  /** Opens the completed file for one replica. */
   Payload transfer() throws IOException {
     return new Transfer(FileChannel.open(path, StandardOpenOption.READ));
   }
 
-  /** Removes the file. Who has it open reads on. */
+  /** Deletes the file. Open transfers can still read it. */
   void remove() {
     try {
       Files.deleteIfExists(path);

@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Full synchronisations: one snapshot for all replicas that wait when it begins. Who comes later
- * waits for the next one, or joins if the snapshot goes to a file and somebody keeps the stream
- * since its cut.
+ * Runs full synchronizations, with one snapshot for all replicas that are waiting when it starts. A
+ * replica that arrives later joins a disk-based snapshot, or waits for the next one.
  */
 public final class FullSyncs {
 
@@ -34,7 +33,7 @@ public final class FullSyncs {
   private final OwnStream own;
   private final Replicas replicas;
 
-  /** At most one of them is there: the snapshot that is being made. */
+  /** The running snapshot. At most one of these two fields is set. */
   private @Nullable StreamedSnapshot streamed;
 
   private @Nullable FiledSnapshot filed;
@@ -59,12 +58,12 @@ public final class FullSyncs {
     replicas.onChange(this::giveUpIfUseless);
   }
 
-  /** Whether a snapshot is being made for replicas. */
+  /** Whether a snapshot for replicas is running. */
   boolean isActive() {
     return streamed != null || filed != null;
   }
 
-  /** A replica needs everything. */
+  /** Schedules a full sync for a replica. */
   public void queue(Replica replica) {
     if (filed != null && join(replica)) {
       return;
@@ -84,7 +83,9 @@ public final class FullSyncs {
     }
   }
 
-  /** It gets the same snapshot, and the stream since its cut, which somebody else keeps. */
+  /**
+   * Shares the running snapshot, if another replica's cursor retains the stream since its start.
+   */
   private boolean join(Replica late) {
     for (Replica other : replicas.all()) {
       if (other.state() != Replica.State.SNAPSHOT) {
@@ -100,9 +101,9 @@ public final class FullSyncs {
     return false;
   }
 
-  // --- The beginning ---
+  // --- Starting ---
 
-  /** Once a second, and when one has come: begins if those that wait have waited long enough. */
+  /** Starts a snapshot for the waiting replicas once the diskless sync delay allows it. */
   public void beginIfDue() {
     List<Replica> waiting = waiting();
     if (waiting.isEmpty() || isActive() || !persistence.maySnapshot()) {
@@ -122,7 +123,7 @@ public final class FullSyncs {
     }
   }
 
-  /** Whether too few replicas are there to acknowledge writes: each second counts then. */
+  /** Whether writes are stalled for lack of replicas, in which case the delay is skipped. */
   private boolean doWritesWait() {
     long wanted = settings.syncReplicas.value();
     return wanted > 0 && replicas.heldBy(wanted) < 0;
@@ -163,7 +164,7 @@ public final class FullSyncs {
     }
   }
 
-  /** The cut is now. */
+  /** Attaches a replica to the snapshot that starts at the current offset. */
   private void acceptNow(Replica replica, @Nullable Payload payload) {
     accept(replica, stream.cursorAtEnd(), history.offset(), payload);
   }
@@ -192,7 +193,7 @@ public final class FullSyncs {
     replica.beginSnapshot(from, offset, payload);
   }
 
-  // --- On the way ---
+  // --- Transfer ---
 
   private void pump(StreamedSnapshot sockets) {
     if (streamed != sockets) {
@@ -210,7 +211,7 @@ public final class FullSyncs {
       return;
     }
     if (streamed != null && streamed.receivers() == 0 && streamed.isHandedOver()) {
-      return; // All have it; it is only the end of it that nobody has told us yet.
+      return; // Every replica has the whole snapshot; only the completion callback is pending.
     }
     log.warn("Diskless rdb transfer, last replica dropped: the snapshot is given up");
     persistence.giveUpSnapshot();
@@ -260,7 +261,7 @@ public final class FullSyncs {
     }
   }
 
-  /** The snapshot is made, and may not have left yet. */
+  /** Waits until the completed snapshot has been sent to all replicas. */
   private void drain(StreamedSnapshot sockets) {
     if (streamed != sockets) {
       return;
@@ -282,7 +283,7 @@ public final class FullSyncs {
     }
   }
 
-  /** Once a second: tells those that wait that we are alive. */
+  /** Sends a keep-alive newline to the replicas that wait for a snapshot. Runs once a second. */
   public void keepAwake() {
     for (Replica replica : List.copyOf(replicas.all())) {
       if (replica.state() == Replica.State.WAITING
@@ -292,7 +293,7 @@ public final class FullSyncs {
     }
   }
 
-  /** The data go, or the server: whatever is being made is of no use. */
+  /** Cancels the running snapshot, because the data is being replaced or the server stops. */
   public void close() {
     if (isActive()) {
       persistence.giveUpSnapshot();

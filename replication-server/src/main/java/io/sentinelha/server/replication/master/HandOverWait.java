@@ -13,18 +13,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a master end only when its supervisors have made another one, so that no write is lost and
- * none waits for a failover. They are asked one after the other: not all of them may know how. If
- * none does it, the end takes place as it would without them.
+ * Delays a master's shutdown until its supervisors have promoted a replica, so that no write is
+ * lost and clients need not wait for failure detection. Supervisors are asked one at a time,
+ * because some may not support the request. If none succeeds, the shutdown proceeds normally.
  */
 public final class HandOverWait implements EndDelay {
 
   private static final Logger log = LoggerFactory.getLogger(HandOverWait.class);
 
-  /** Whoever takes the request says hello at once. */
+  /** A supervisor that accepts the request publishes a hello within this time. */
   private static final long ANSWER_MILLIS = 1_000;
 
-  /** And then is elected, and has writes pause. */
+  /** It then has this long to win the election and pause writes. */
   private static final long ELECTION_MILLIS = 3_000;
 
   private final Engine engine;
@@ -40,9 +40,6 @@ public final class HandOverWait implements EndDelay {
   private long askedAt;
   private long endMillis;
 
-  /**
-   * @param lastWait for what has to be waited for in any case
-   */
   public HandOverWait(
       Engine engine,
       ReplicationSettings settings,
@@ -70,7 +67,7 @@ public final class HandOverWait implements EndDelay {
     }
     wish = how;
     whenReady = ready;
-    // The other half is for replicas that do not have everything, if nobody takes over.
+    // Keep the other half of the timeout for lagging replicas, in case the handover fails.
     endMillis = engine.now() + 1000 * settings.shutdownTimeout.value() / 2;
     return true;
   }
@@ -96,7 +93,7 @@ public final class HandOverWait implements EndDelay {
     supervisors.askToTakeOver(supervisor);
   }
 
-  /** Ten times a second. */
+  /** Asks the next supervisor or gives up when a timeout expires. Runs every 100 ms. */
   public void check() {
     Supervisor current = candidate;
     if (whenReady == null || current == null) {
@@ -116,11 +113,11 @@ public final class HandOverWait implements EndDelay {
     }
   }
 
-  /** Another server is followed, or none any more. */
+  /** Continues the shutdown once this server has become a replica. */
   public void changedRole(boolean isReplica) {
     if (isReplica && whenReady != null) {
       log.info("Another server is the master now");
-      engine.scheduler().after(0, this::goOn); // Not in the middle of what told us.
+      engine.scheduler().after(0, this::goOn); // Not inside the command that changed the role.
     }
   }
 

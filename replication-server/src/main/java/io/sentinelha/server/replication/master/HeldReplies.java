@@ -5,8 +5,8 @@ import io.sentinelha.resp.server.loop.Outlet;
 import java.util.ArrayDeque;
 
 /**
- * Replies of one client that wait for replicas. What comes behind a reply that waits waits too, so
- * that the order stays; what is before it leaves.
+ * Buffers one client's replies while they wait for replica acknowledgements. Replies after a held
+ * one are held too, which preserves their order.
  */
 final class HeldReplies implements Outlet {
 
@@ -14,10 +14,10 @@ final class HeldReplies implements Outlet {
   private static final int MOST = 16 << 20;
   private static final int KEPT = 64 << 10;
 
-  /** A reply may leave as it is. */
+  /** Stands for "no error": the reply is sent unchanged. */
   static final byte[] CONFIRMED = EMPTY;
 
-  /** A reply that waits. Its places count all bytes that the client was ever sent. */
+  /** A held reply. {@code from} and {@code to} are positions in the client's total output. */
   static final class Held {
     private final HeldReplies owner;
     private final long from;
@@ -43,12 +43,12 @@ final class HeldReplies implements Outlet {
     }
 
     /**
-     * Its time has come; {@link HeldReplies#release} must follow.
+     * Decides the outcome. {@link HeldReplies#release} must follow.
      *
-     * @param error what its client is told instead; {@link #CONFIRMED} for nothing else
+     * @param error replaces the reply; {@link #CONFIRMED} keeps it
      */
     void settle(byte[] error) {
-      instead = from == to ? CONFIRMED : error; // A client that wants no replies gets none.
+      instead = from == to ? CONFIRMED : error; // No error either if replies are off.
       settled = true;
     }
   }
@@ -57,13 +57,13 @@ final class HeldReplies implements Outlet {
   private final ArrayDeque<Held> waiting = new ArrayDeque<>();
   private byte[] bytes = EMPTY;
 
-  /** What is held: {@code bytes[start, end)}; the first is number {@code first} of all. */
+  /** The buffer is {@code bytes[start, end)}, and begins at output position {@code first}. */
   private int start;
 
   private int end;
   private long first;
 
-  /** A request is running: whether its reply must wait is not known yet. */
+  /** A request is running, and it is not known yet whether its reply must be held. */
   private boolean undecided;
 
   private long runningFrom;
@@ -118,14 +118,13 @@ final class HeldReplies implements Outlet {
     return end - start > MOST;
   }
 
-  /** A request begins. */
   void begin() {
     undecided = true;
     runningFrom = client.reply().written();
     writtenBefore = client.writeOffset();
   }
 
-  /** Whether the request that runs has written something, by where its last write ended. */
+  /** Whether the current request has written, given the client's latest write offset. */
   boolean hasWritten(long offset) {
     return offset != writtenBefore;
   }
@@ -135,7 +134,7 @@ final class HeldReplies implements Outlet {
     return client.reply().written() != runningFrom;
   }
 
-  /** It has ended, and its reply need not wait. */
+  /** Ends the current request without holding its reply. */
   void end() {
     undecided = false;
     if (waiting.isEmpty()) {
@@ -143,7 +142,7 @@ final class HeldReplies implements Outlet {
     }
   }
 
-  /** It has ended, and its reply waits until replicas have everything up to an offset. */
+  /** Ends the current request, and holds its reply until the offset is confirmed. */
   Held hold(long offset, long deadlineMillis, boolean isRead) {
     Held held =
         new Held(this, runningFrom, client.reply().written(), offset, deadlineMillis, isRead);
@@ -152,7 +151,7 @@ final class HeldReplies implements Outlet {
     undecided = false;
     if (isFirst) {
       client.reply().drain();
-      pass(held.from); // What was said before need not wait.
+      pass(held.from); // Earlier output need not wait.
     }
     return held;
   }
@@ -170,14 +169,14 @@ final class HeldReplies implements Outlet {
     }
   }
 
-  /** Lets go what need not wait any more. */
+  /** Sends the settled replies at the head of the queue. */
   void release() {
     Held next = waiting.peek();
     if (client.isClosed() || next == null || !next.settled) {
       return;
     }
     boolean wasFull = isFull();
-    client.reply().drain(); // It may have a part of what leaves now.
+    client.reply().drain(); // The reply buffer may still hold part of those replies.
     for (; next != null && next.settled; next = waiting.peek()) {
       if (next.instead.length > 0) {
         pass(next.from);

@@ -8,7 +8,7 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import io.sentinelha.server.replication.view.Participant;
 
-/** What of this server changes with the master that it follows. */
+/** The replication components of this server that the master and replica roles share. */
 public record OwnParts(
     ReplicationSettings settings,
     Persistence persistence,

@@ -3,15 +3,15 @@ package io.sentinelha.server.replication.master;
 import io.sentinelha.resp.server.loop.Transport;
 import java.io.IOException;
 
-/** A snapshot on its way to one replica. */
+/** The transfer of a snapshot to one replica. */
 public interface Payload {
 
-  /** Hands over what there is and what the transport has room for; returns how many bytes. */
+  /** Writes the next available bytes to the transport, and returns their number. */
   int send(Transport to, int most) throws IOException;
 
-  /** Whether everything was handed over. */
+  /** Whether the whole snapshot has been written. */
   boolean isSent();
 
-  /** The replica is gone, or has got everything. */
+  /** Releases resources after completion or disconnection. */
   void close();
 }

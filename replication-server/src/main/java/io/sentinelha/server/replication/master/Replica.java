@@ -11,24 +11,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server that follows us: how far its synchronisation has come, and what it has of our stream.
+ * The master's record of one connected replica: its sync state, its cursor in the replication
+ * stream and its acknowledged offset.
  */
 public final class Replica implements Feed {
 
   private static final Logger log = LoggerFactory.getLogger(Replica.class);
 
-  /** Handed over before the socket is asked again. */
+  /** The most bytes to write before checking the socket's capacity again. */
   private static final int PART = 64 << 10;
 
-  /** How far a synchronisation has come. */
   public enum State {
-    /** Waits for a snapshot to begin. */
+    /** Waits for a snapshot to start. */
     WAITING("wait_bgsave"),
-    /** Waits for a snapshot that is being made; one without a known length goes to it meanwhile. */
+    /** Its snapshot is being created. A diskless one is sent at the same time. */
     SNAPSHOT("wait_bgsave"),
-    /** Gets a snapshot from a file. */
+    /** Receives a snapshot from a file. */
     TRANSFER("send_bulk"),
-    /** Gets the stream, at the latest after its next acknowledgement. */
+    /** Receives the replication stream, at the latest after its next acknowledgement. */
     ONLINE("online");
 
     private final String word;
@@ -47,7 +47,7 @@ public final class Replica implements Feed {
   private final Client client;
   private final Announcement announced;
 
-  /** It asked with SYNC: it gets no offset, acknowledges nothing and never times out. */
+  /** It used the legacy SYNC, so it gets no offset, acknowledges nothing and never times out. */
   private final boolean old;
 
   private final long sinceMillis;
@@ -59,7 +59,7 @@ public final class Replica implements Feed {
   private long snapshotOffset;
   private long acknowledged;
 
-  /** From which offset on it knows our term; what it acknowledges before confirms nothing. */
+  /** The offset from which it knows the current term. Lower acknowledgements confirm nothing. */
   long knowsTermAt = Long.MAX_VALUE;
 
   private long ackMillis;
@@ -102,12 +102,12 @@ public final class Replica implements Feed {
     return state == State.ONLINE;
   }
 
-  /** The offset that its snapshot belongs to. */
+  /** The replication offset of its snapshot. */
   long snapshotOffset() {
     return snapshotOffset;
   }
 
-  /** A cursor where the stream goes on after its snapshot; null if it has none. */
+  /** A new cursor at the start of the stream after its snapshot, or null if it has none. */
   ReplicationStream.@Nullable Cursor cursorAtSnapshot(ReplicationStream stream) {
     ReplicationStream.Cursor own = cursor;
     return own == null ? null : stream.cursorAt(own);
@@ -121,14 +121,13 @@ public final class Replica implements Feed {
     return announced.port;
   }
 
-  /** For the log. */
   public String name() {
     return announced.name(client);
   }
 
-  // --- Synchronisation ---
+  // --- Synchronization ---
 
-  /** A snapshot begins now: what follows it is kept from here on. */
+  /** Starts a full sync. The cursor retains the stream from the snapshot's offset on. */
   void beginSnapshot(ReplicationStream.Cursor from, long offset, @Nullable Payload streamed) {
     cursor = from;
     snapshotOffset = offset;
@@ -137,7 +136,7 @@ public final class Replica implements Feed {
     leftMillis = engine.now();
   }
 
-  /** The snapshot is ready, and goes to it from a file. */
+  /** Starts sending a completed snapshot file. */
   void beginTransfer(Payload file) {
     payload = file;
     state = State.TRANSFER;
@@ -145,7 +144,7 @@ public final class Replica implements Feed {
     owner.pumpSoon();
   }
 
-  /** It needs no snapshot: the stream goes on. */
+  /** Resumes the stream after a partial resync. */
   public void goOn(ReplicationStream.Cursor from) {
     cursor = from;
     state = State.ONLINE;
@@ -162,7 +161,7 @@ public final class Replica implements Feed {
       client.closeAfterReply();
       return;
     }
-    // A replica that looks for the mark behind a snapshot may lose what is glued to it.
+    // A replica that scans for the EOF mark may drop bytes that directly follow it.
     startsOnAck = state == State.SNAPSHOT && !old;
     streaming = !startsOnAck;
     state = State.ONLINE;
@@ -171,7 +170,7 @@ public final class Replica implements Feed {
     owner.changed();
   }
 
-  /** It says that it has everything up to here. */
+  /** Handles REPLCONF ACK. */
   public void acknowledge(long offset) {
     ackMillis = engine.now();
     acknowledged = Math.max(acknowledged, offset);
@@ -202,15 +201,15 @@ public final class Replica implements Feed {
 
   // --- Output ---
 
-  /** Sends something that is neither stream nor snapshot; not in the middle of those. */
+  /** Writes a protocol line directly. Not allowed during the snapshot or the stream. */
   public void tell(byte[] text) {
     client.transport().write(text, 0, text.length);
   }
 
   /**
-   * Hands over what the transport has room for, at most so much.
+   * Writes up to {@code most} bytes, as far as the transport accepts them.
    *
-   * @return whether there is more that could leave at once
+   * @return whether more could be written immediately
    */
   boolean pump(int most) {
     Transport to = client.transport();
@@ -250,7 +249,7 @@ public final class Replica implements Feed {
     return count;
   }
 
-  /** Whether a snapshot is on its way and nothing of it has left for so long. */
+  /** Whether a snapshot transfer has made no progress for this long. */
   boolean isStuck(long millis) {
     long unsent = client.transport().outputBytes();
     long gone = handedOver - unsent;
@@ -282,12 +281,12 @@ public final class Replica implements Feed {
     ackMillis = engine.now();
   }
 
-  /** Cuts it off; it may come back and ask again. */
+  /** Disconnects the replica. */
   void close() {
     client.transport().close();
   }
 
-  /** It is gone: nothing is kept for it. */
+  /** Releases the cursor and the snapshot after a disconnection. */
   void gone() {
     if (cursor != null) {
       cursor.close();

@@ -11,7 +11,10 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The master's side of its view: which acknowledgements count, and changes of the replica set. */
+/**
+ * Maintains the master's view in a lossless group: computes the confirmed offset from the members'
+ * acknowledgements, and changes the replica set.
+ */
 public final class ReplicaSetKeeper {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaSetKeeper.class);
@@ -20,7 +23,7 @@ public final class ReplicaSetKeeper {
   private final OwnParts parts;
   private final Participant participant;
 
-  /** By member id: since when it has not been replicating from this master. */
+  /** By member ID, the time since which the member has been disconnected. */
   private final Map<String, Long> absentSince = new HashMap<>();
 
   public ReplicaSetKeeper(Engine engine, OwnParts parts) {
@@ -70,7 +73,7 @@ public final class ReplicaSetKeeper {
     }
   }
 
-  /** Ten times a second: applies sync-replicas and sync-member-timeout to the replica set. */
+  /** Applies sync-replicas and sync-member-timeout to the replica set. Runs every 100 ms. */
   public void cron() {
     if (!participant.state().leading()) {
       absentSince.clear();

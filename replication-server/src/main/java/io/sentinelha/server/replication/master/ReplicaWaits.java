@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** WAIT, and writes that are refused because too few replicas are there to take them. */
+/** Implements WAIT and {@code min-replicas-to-write}. */
 public final class ReplicaWaits {
 
   private static final CommandError TOO_FEW =
@@ -68,7 +68,7 @@ public final class ReplicaWaits {
         });
   }
 
-  /** A replica has acknowledged something. */
+  /** Wakes the clients in WAIT after an acknowledgement. */
   public void check() {
     if (!waiting.isEmpty()) {
       for (Client client : List.copyOf(waiting)) {
@@ -81,7 +81,7 @@ public final class ReplicaWaits {
     }
   }
 
-  /** A guard: are there enough replicas that keep up? */
+  /** Rejects a write with NOREPLICAS if too few replicas are within the allowed lag. */
   public @Nullable CommandError mayWrite(Client client, Command command) {
     long least = settings.minReplicas.value();
     if (least == 0

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The servers that follow us: passing the stream on to them, and losing them. */
+/**
+ * The replicas connected to this server. Sends them the replication stream, evaluates their
+ * acknowledgements and disconnects those that time out.
+ */
 public final class Replicas {
 
   private static final Logger log = LoggerFactory.getLogger(Replicas.class);
 
-  /** Handed to one replica at a time, so that commands are not held up. */
+  /** The most bytes to write to one replica at a time, so that commands are not delayed. */
   private static final int MOST_AT_ONCE = 512 << 10;
 
   private static final long PUMP_MILLIS = 1;
@@ -42,22 +45,22 @@ public final class Replicas {
     engine.clients().onClose(this::closed);
   }
 
-  /** In the order in which they came. */
+  /** In connection order. */
   public List<Replica> all() {
     return all;
   }
 
-  /** Without those whose connection has ended, which stay in {@link #all} during a slow script. */
+  /** Excludes disconnected replicas, which remain in {@link #all} during a busy script. */
   public List<Replica> connected() {
     return all.stream().filter(replica -> !replica.client().isClosing()).toList();
   }
 
-  /** Runs this whenever one has acknowledged something. */
+  /** Adds a listener for acknowledgements. */
   public void onAck(Runnable listener) {
     onAck.add(listener);
   }
 
-  /** Runs this whenever one is online or gone. */
+  /** Adds a listener that runs when a replica comes online or disconnects. */
   void onChange(Runnable listener) {
     onChange.add(listener);
   }
@@ -76,17 +79,17 @@ public final class Replicas {
     return settings.backlogSize.value();
   }
 
-  /** Since when there is none. */
+  /** The time since which no replica has been connected. */
   public long noneSinceMillis() {
     return noneSinceMillis;
   }
 
-  /** From here on it counts as a time without replicas. */
+  /** Restarts the {@code repl-backlog-ttl} countdown. */
   public void startCountingTime() {
     noneSinceMillis = engine.now();
   }
 
-  /** From here on a client is a replica. */
+  /** Turns a client into a replica. */
   public Replica add(Client client, Announcement announced, boolean old) {
     Replica replica = new Replica(engine, this, client, announced, old);
     client.attach(LinkRole.class, LinkRole.REPLICA);
@@ -125,15 +128,15 @@ public final class Replicas {
     changed();
   }
 
-  /** Cuts all of them off: they come back and ask again. */
+  /** Disconnects all replicas, which makes them reconnect and repeat the handshake. */
   public void disconnectAll() {
     members.clear(); // At once: a closing connection may still deliver an acknowledgement.
     List.copyOf(all).forEach(Replica::close);
   }
 
-  // --- How far they are ---
+  // --- Acknowledgements ---
 
-  /** Those that have everything up to here. */
+  /** The number of replicas that have acknowledged this offset. */
   int having(long offset) {
     int count = 0;
     for (int i = 0; i < all.size(); i++) {
@@ -144,7 +147,7 @@ public final class Replicas {
     return count;
   }
 
-  /** Up to where so many of them have everything, and our term; -1 if there are not so many. */
+  /** The highest offset that {@code count} replicas have acknowledged in this term, or -1. */
   long heldBy(long count) {
     if (count > all.size()) {
       return -1;
@@ -153,7 +156,7 @@ public final class Replicas {
     return offsets[offsets.length - (int) count];
   }
 
-  /** Those that have acknowledged something not long ago. */
+  /** The number of replicas within {@code min-replicas-max-lag}. */
   public int good() {
     long most = 1000 * (settings.maxLag.value() + 1);
     int count = 0;
@@ -165,9 +168,9 @@ public final class Replicas {
     return count;
   }
 
-  // --- Passing on ---
+  // --- Sending the stream ---
 
-  /** At the end of a turn: passes on what was written in it, before anybody waits for a disk. */
+  /** Sends the writes of this event loop iteration, before the AOF is synced. */
   public void endOfTurn() {
     if (all.isEmpty()) {
       return;
@@ -184,7 +187,7 @@ public final class Replicas {
             all.get(i).name(),
             client.last());
         all.get(i).close();
-        return; // The list has changed. Others are looked at in the turn that this begins.
+        return; // The list has changed. The next iteration checks the other replicas.
       }
     }
   }
@@ -200,7 +203,7 @@ public final class Replicas {
     }
   }
 
-  /** There is something to pass on that no command has brought. */
+  /** Schedules sending, for output that no command triggers. */
   void pumpSoon() {
     if (!pumpsSoon) {
       pumpsSoon = true;
@@ -214,12 +217,12 @@ public final class Replicas {
     pump();
   }
 
-  /** Passes on what there is. */
+  /** Sends pending output now. */
   public void pumpNow() {
     pump();
   }
 
-  /** Once a second: cuts off whom nothing was heard of. */
+  /** Disconnects replicas that exceed {@code repl-timeout}. Runs once a second. */
   public void cutOffSilent() {
     long most = 1000 * settings.timeout.value();
     for (Replica replica : List.copyOf(all)) {

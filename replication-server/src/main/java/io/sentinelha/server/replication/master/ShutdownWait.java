@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets the server end only when its replicas have everything, or the time for that is over. */
+/**
+ * Delays a master's shutdown until its replicas have caught up or {@code shutdown-timeout} expires.
+ */
 public final class ShutdownWait implements EndDelay {
 
   private static final Logger log = LoggerFactory.getLogger(ShutdownWait.class);
@@ -44,7 +46,7 @@ public final class ShutdownWait implements EndDelay {
     if (engine.isReplica() || settings.shutdownTimeout.value() == 0 || lagging().isEmpty()) {
       return false;
     }
-    own.askForAcks(); // Behind what the replicas shall have: it does not count itself.
+    own.askForAcks(); // The GETACK lies beyond wantedOffset, so it need not be acknowledged.
     replicas.pumpNow();
     engine.pause().hold(this);
     whenReady = ready;
@@ -64,7 +66,7 @@ public final class ShutdownWait implements EndDelay {
         .toList();
   }
 
-  /** Ten times a second, and when a replica has acknowledged something. */
+  /** Ends the wait if possible. Runs every 100 ms and after each acknowledgement. */
   public void check() {
     Runnable ready = whenReady;
     if (ready == null) {
@@ -85,7 +87,7 @@ public final class ShutdownWait implements EndDelay {
     int all = replicas.all().size();
     log.info("{} of {} replicas are in sync when shutting down.", all - late.size(), all);
     whenReady = null;
-    // Not in the middle of what told us. Writes stay held: nobody would get them any more.
+    // Not inside the current command. Writes stay paused, because no replica would get them.
     engine.scheduler().after(0, ready);
   }
 

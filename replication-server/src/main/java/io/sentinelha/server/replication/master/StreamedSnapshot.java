@@ -15,34 +15,34 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A snapshot that goes to sockets as it is made, encoded once for all replicas. Its length is not
- * known, so it ends with a mark that was told before. The thread that encodes waits while the
- * slowest replica is too far behind: what waits in memory is bounded, and commands go on.
+ * A diskless full sync snapshot, encoded once and sent to all replicas as it is produced. Its
+ * length is unknown, so it ends with a mark announced in advance. The encoding thread blocks while
+ * the slowest replica is too far behind, which bounds memory without blocking commands.
  */
 public final class StreamedSnapshot implements SnapshotOutput {
 
   private static final int CHUNK = 64 << 10;
 
-  /** Chunks that the thread that encodes may be ahead of the engine's. */
+  /** How many chunks the encoding thread may be ahead of the engine's thread. */
   private static final int AHEAD = 8;
 
-  /** Chunks that may wait for one replica. */
+  /** How many chunks may be queued for one replica. */
   private static final int WINDOW = 16;
 
   private static final long LOOK_MILLIS = 50;
 
-  /** A part of the snapshot, filled again when all replicas have it. */
+  /** A buffer that is reused once every replica has been sent its content. */
   private static final class Chunk {
     private final byte[] bytes = new byte[CHUNK];
     private int filled;
 
     /**
-     * Nothing follows it. A part of its own behind the mark would leave a moment in which a replica
-     * has everything, and answers, while it still counts as being served.
+     * Set on the chunk that ends the mark. With a separate end signal, a replica could acknowledge
+     * the snapshot while its transfer still counts as running.
      */
     private boolean last;
 
-    /** Replicas that it still goes to. */
+    /** The number of replicas that have yet to be sent this chunk. */
     private int users;
   }
 
@@ -50,26 +50,22 @@ public final class StreamedSnapshot implements SnapshotOutput {
   private final BlockingQueue<Chunk> ready = new ArrayBlockingQueue<>(AHEAD);
   private final Queue<Chunk> free = new ConcurrentLinkedQueue<>();
 
-  /** Of the thread that encodes. */
+  /** Used only by the encoding thread. */
   private Chunk chunk = new Chunk();
 
   private volatile boolean closed;
 
-  /** Of the engine's thread. */
+  /** Used only by the engine's thread. */
   private final List<Share> shares = new ArrayList<>();
 
   private boolean handedOver;
 
-  /**
-   * A snapshot.
-   *
-   * @param mark 40 characters that nobody could know before
-   */
+  /** Creates a snapshot that ends with {@code mark}, which must be 40 unpredictable characters. */
   public StreamedSnapshot(String mark) {
     this.mark = mark.getBytes(ISO_8859_1);
   }
 
-  // --- On the thread that encodes ---
+  // --- On the encoding thread ---
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
@@ -127,30 +123,30 @@ public final class StreamedSnapshot implements SnapshotOutput {
 
   // --- On the engine's thread ---
 
-  /** The snapshot as one more replica gets it; all must have been made before the first byte. */
+  /** Adds the transfer to one replica. All must be added before the first chunk is distributed. */
   public Payload share() {
     Share share = new Share();
     shares.add(share);
     return share;
   }
 
-  /** Nobody wants it any more. */
+  /** Cancels the snapshot. */
   void close() {
     closed = true;
     ready.clear();
   }
 
-  /** Whether all of it was handed on. */
+  /** Whether the last chunk has been distributed. */
   public boolean isHandedOver() {
     return handedOver;
   }
 
-  /** Replicas that it still goes to. */
+  /** The number of transfers in progress. */
   public int receivers() {
     return shares.size();
   }
 
-  /** Hands what is ready on to those that still want it; returns whether there was anything. */
+  /** Queues the available chunks for each replica. */
   public boolean distribute() {
     boolean any = false;
     while (!ready.isEmpty() && longestQueue() < WINDOW) {

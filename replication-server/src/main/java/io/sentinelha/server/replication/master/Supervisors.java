@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which supervisors say hello through this server. Their hellos have eight fields: ip, port, run
- * id, epoch, name of the group, its master's ip and port, epoch of that.
+ * Tracks the supervisors that publish hello messages on this server, and sends them handover
+ * requests. A hello has eight fields: IP, port, run ID, epoch, group name, master IP, master port
+ * and configuration epoch.
  */
 public final class Supervisors {
 
@@ -22,20 +23,15 @@ public final class Supervisors {
   private static final int LONGEST_HELLO = 1_000;
   private static final int MOST = 64;
 
-  /** They say hello every two seconds, or four where they watch hundreds of servers. */
+  /** Supervisors send a hello every 2 s, or every 4 s when they monitor hundreds of servers. */
   private static final long REMEMBERED_MILLIS = 15_000;
 
-  /**
-   * One of them.
-   *
-   * @param group what it calls the servers of which this is one
-   * @param heardAt when it said hello last
-   */
+  /** A supervisor's run ID, its name for this server's group, and the time of its last hello. */
   record Supervisor(String id, String group, long heardAt) {}
 
   private final Engine engine;
 
-  /** By id; who was silent for the longest time comes first. */
+  /** By ID, ordered from the oldest hello to the newest. */
   private final Map<String, Supervisor> all = new LinkedHashMap<>();
 
   public Supervisors(Engine engine) {
@@ -59,7 +55,7 @@ public final class Supervisors {
     }
   }
 
-  /** Those that were heard lately; the last one first. */
+  /** The supervisors with a recent hello, newest first. */
   List<Supervisor> present() {
     all.values().removeIf(s -> s.heardAt() + REMEMBERED_MILLIS < engine.now());
     List<Supervisor> found = new ArrayList<>(all.values());
@@ -67,18 +63,18 @@ public final class Supervisors {
     return found;
   }
 
-  /** Whether that one has said hello after a moment. */
+  /** Whether a supervisor has sent a hello after the given time. */
   boolean isHeardSince(String id, long moment) {
     Supervisor known = all.get(id);
     return known != null && known.heardAt() > moment;
   }
 
-  /** Whether anybody listens. */
+  /** Whether the hello channel has subscribers. */
   boolean areListening() {
     return engine.pubSub().subscribers(PubSub.Kind.CHANNEL, CHANNEL) > 0;
   }
 
-  /** Asks one of them to make another server the master. Who expects hellos passes over it. */
+  /** Asks a supervisor to promote a replica. Redis Sentinel ignores the message as malformed. */
   void askToTakeOver(Supervisor asked) {
     String text = "handover,1," + asked.id() + "," + asked.group();
     engine.pubSub().publish(CHANNEL, text.getBytes(UTF_8));

@@ -11,11 +11,11 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import java.util.Set;
 
 /**
- * sync-reads: decides which replies reveal data. {@link SyncedWrites} holds such a reply until
- * enough replicas have acknowledged a byte that entered the replication stream after the request
- * ran. Those replicas have every write that the request saw, and they still replicated from this
- * master after it ran, so no newer master can have acknowledged a write before it. This is Raft's
- * read index; it depends on no clock.
+ * Implements {@code sync-reads} (linearizable reads) by deciding which replies reveal data. {@link
+ * SyncedWrites} holds such a reply until enough replicas have acknowledged a byte that entered the
+ * replication stream after the request ran. Those replicas have every write that the request saw,
+ * and they still replicated from this master after it ran, so no newer master can have acknowledged
+ * a write before it. This is Raft's read index; it depends on no clock.
  */
 final class SyncedReads {
 

@@ -19,30 +19,30 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * sync-replicas: the reply to a write leaves when so many replicas have acknowledged it, or, if it
- * changed nothing, the write that made it so. A write that is not acknowledged in time stays
- * written; its client is told that nobody knows whether it would survive us. Other requests wait
- * only if {@link SyncedReads} requires it, whatever they put into the stream: supervisors publish
- * and ping on connections of their own.
+ * Implements {@code sync-replicas}: holds the reply to a write until enough replicas have
+ * acknowledged it. A write that changed nothing waits for the earlier write that its reply depends
+ * on. After a timeout the write stays applied, and the client gets UNCONFIRMED.
+ *
+ * <p>Other requests wait only if {@link SyncedReads} requires it, even if they are propagated, so
+ * that a supervisor's PUBLISH and PING are never delayed.
  */
 public final class SyncedWrites implements ReplyGate {
 
   /**
-   * After its start an unmanaged master confirms nothing for so long: replicas that have more than
-   * it came back with try once a second, and must be heard before others confirm what is written
-   * now.
+   * An unmanaged master confirms nothing for this long after it starts. Replicas reconnect once a
+   * second, and one that has newer data must get the chance to report it first.
    */
   private static final long SETTLING_MILLIS = 2500;
 
-  /** A replica that has more says so again at least this often. */
+  /** A replica with newer data repeats its report at least this often. */
   private static final long OUTDATED_MILLIS = 5000;
 
-  /** An unmanaged master that did nothing for so long may have been replaced, and is told soon. */
+  /** After a stall this long, an unmanaged master may have been replaced and awaits REPLICAOF. */
   private static final long HUNG_MILLIS = 900;
 
   private static final long WOKEN_MILLIS = 1500;
 
-  /** After so long, what was confirmed since counts for more than what a latecomer has kept. */
+  /** After confirming writes for this long, the master ignores a late replica's newer data. */
   private static final long ESTABLISHED_MILLIS = 60_000;
 
   private final Engine engine;
@@ -57,30 +57,30 @@ public final class SyncedWrites implements ReplyGate {
   private final Unconfirmed unconfirmed = new Unconfirmed();
   private final SyncedReads reads;
 
-  /** Whether {@link #unconfirmed} knows the writes of this server as the master that it is. */
+  /** Whether {@link #unconfirmed} has been initialized since this server became master. */
   private boolean counts;
 
-  /** Up to where enough replicas have everything. */
+  /** The highest offset that enough replicas have acknowledged. */
   private long confirmed;
 
-  /** Whether it was started as a master that waits for replicas, and has been one since. */
+  /** Whether this server started as a master with sync-replicas, and has been one ever since. */
   private boolean isAsStarted;
 
-  /** When this master first told a client that replicas have its write. */
+  /** When this master first confirmed a write to a client. */
   private long firstConfirmedMillis = Long.MAX_VALUE;
 
-  /** Before this nothing counts as confirmed. */
+  /** An unmanaged master confirms nothing before this time. */
   private long trustsFromMillis;
 
-  /** When it was last checked, which is ten times a second at least. */
+  /** The time of the last {@link #check}, which runs at least every 100 ms. */
   private long checkedMillis = Long.MAX_VALUE;
 
-  /** Whether the request at work may change data, and up to where its answer rests on others'. */
+  /** Whether the current request may write. The next field is the offset its reply depends on. */
   private boolean mayWrite;
 
   private long restsOn;
 
-  /** Of all clients, in the order of the stream. */
+  /** The held replies of all clients, in execution order. */
   private final ArrayDeque<HeldReplies.Held> waiting = new ArrayDeque<>();
 
   private final Set<HeldReplies> settled = new LinkedHashSet<>();
@@ -100,23 +100,23 @@ public final class SyncedWrites implements ReplyGate {
     this.reads = new SyncedReads(engine, settings);
   }
 
-  /** The server has read its files, which may take long. */
+  /** Called when the data is loaded, which may be long after the process started. */
   public void started() {
     engine.updateTime();
     isAsStarted = isOn() && !engine.isReplica();
     trustsFromMillis = isAsStarted ? engine.now() + SETTLING_MILLIS : 0;
   }
 
-  /** The directive has changed. Who waits goes by the new number. */
+  /** Applies a change of {@code sync-replicas}, also to the replies that are already held. */
   public void switched() {
     boolean on = settings.syncReplicas.value() > 0;
     if (on && !engine.isReplica() && !stream.exists()) {
-      stream.create(); // What is not counted cannot be acknowledged.
+      stream.create(); // Offsets advance only while there is a backlog.
     }
     engine.executor().gate(on ? this : null);
     counts &= on;
     isAsStarted &= on;
-    confirmed = 0; // By the number so far.
+    confirmed = 0; // It was computed for the previous value.
     check();
     if (!on) {
       for (Client client : engine.clients().all()) {
@@ -131,7 +131,7 @@ public final class SyncedWrites implements ReplyGate {
     }
   }
 
-  /** Up to where enough replicas have everything; 0 without sync-replicas. */
+  /** The highest offset that enough replicas have acknowledged; 0 without sync-replicas. */
   public long confirmed() {
     return confirmed;
   }
@@ -140,27 +140,27 @@ public final class SyncedWrites implements ReplyGate {
     return settings.syncReplicas.value() > 0;
   }
 
-  /** Whether clients have relied on this master's data for long. */
+  /** Whether this master has been confirming writes for at least a minute. */
   public boolean isEstablished() {
     return engine.now() - firstConfirmedMillis >= ESTABLISHED_MILLIS;
   }
 
-  /** Whether no client has heard of a write since this master was started. */
+  /** Whether this unmanaged master has confirmed no write since it started. */
   public boolean isUnproven() {
     return isAsStarted && !participant.isManaged() && firstConfirmedMillis == Long.MAX_VALUE;
   }
 
-  /** Whether it is a master that no replica is known or feared to be ahead of. */
+  /** Whether this is a master that no replica is known or suspected to be ahead of. */
   boolean mayConfirm() {
     return !engine.isReplica() && engine.now() >= trustsFromMillis && ranking.awaited().isEmpty();
   }
 
-  /** A replica has writes that we do not have. Another will take our place, or follow us again. */
+  /** Suspends confirmations, because a replica has writes that this master lacks. */
   public void isOutdated() {
     trustsFromMillis = engine.now() + OUTDATED_MILLIS;
   }
 
-  /** We are a master from here on, or a replica: what was counted belongs to another history. */
+  /** Resets the state after a role change, because it belongs to the previous history. */
   public void changedRole() {
     firstConfirmedMillis = Long.MAX_VALUE;
     isAsStarted = false;
@@ -194,12 +194,13 @@ public final class SyncedWrites implements ReplyGate {
   @Override
   public void runs(Command command, Args args) {
     reads.runs(command);
-    // A script that finds its work done answers on the strength of an earlier write, too.
+    // The reply of a script that finds nothing to do also depends on earlier writes.
     boolean isWritingScript = command.isScript() && !command.has(CommandFlag.READONLY);
     if ((command.has(CommandFlag.WRITE) || isWritingScript) && counts) {
       mayWrite = true;
       restsOn = Math.max(restsOn, unconfirmed.runs(command, args));
-    } else if (mayWrite && command.has(CommandFlag.READONLY)) { // Scripts need not name their keys.
+    } else if (mayWrite && command.has(CommandFlag.READONLY)) {
+      // Scripts need not declare their keys.
       restsOn = Math.max(restsOn, unconfirmed.reads(command, args));
     }
   }
@@ -262,7 +263,7 @@ public final class SyncedWrites implements ReplyGate {
     }
   }
 
-  /** A replica has acknowledged something, or time has passed: lets go what need not wait. */
+  /** Releases replies that are confirmed or have timed out. Runs on each ACK and periodically. */
   public void check() {
     if (engine.now() - checkedMillis > HUNG_MILLIS) {
       trustsFromMillis = Math.max(trustsFromMillis, engine.now() + WOKEN_MILLIS);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Announces the view or term of this master in the stream, before anything that replicas
- * acknowledge is confirmed. An unmanaged master begins a term only when it could confirm writes, so
- * that one which never could does not outrank its replicas.
+ * Announces this master's view or term in the replication stream. A replica's acknowledgements
+ * count only after that. An unmanaged master starts a term only once it could confirm writes, so
+ * that a master that never could does not outrank its replicas.
  */
 public final class Terms {
 
@@ -21,7 +21,9 @@ public final class Terms {
   private final Supplier<String> term;
 
   /**
-   * @param term begins a term unless there is one, and names it
+   * Creates the announcer.
+   *
+   * @param term starts a term if there is none, and returns its text form
    */
   public Terms(Engine engine, OwnParts parts, SyncedWrites synced, Supplier<String> term) {
     this.engine = engine;
@@ -30,7 +32,7 @@ public final class Terms {
     this.term = term;
   }
 
-  /** At the end of a turn. In a pause nothing goes into the stream, so that offsets stand still. */
+  /** Announces if necessary, unless writes are paused: the offset must not advance then. */
   public void endOfTurn() {
     if (!synced.isOn() || !isDue() || engine.pause().isActive()) {
       return;
@@ -50,7 +52,7 @@ public final class Terms {
     long before = parts.history().offset();
     parts.own().askForAcks(word);
     online.forEach(replica -> replica.knowsTermAt = Math.min(replica.knowsTermAt, before + 1));
-    parts.own().askForAcks(); // An answer tells the offset before its question.
+    parts.own().askForAcks(); // An ACK reports the offset before its GETACK, so ask again.
   }
 
   /** With sync-replicas 0 a server leaves its lossless group, and a master dissolves it. */

@@ -7,12 +7,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Up to where the stream must be confirmed before an answer about a key can be relied on: where the
- * last write to the key ended. A write that changes nothing (the member was there, the key was not)
- * says so because of an earlier one, which may be lost with us.
+ * Tracks the replication offset of the last write to each key. A write that changes nothing, such
+ * as DEL of a missing key, depends on an earlier write that a failover could still lose, so its
+ * reply must wait for that offset.
  *
- * <p>Keys share a fixed number of places. A key that shares its place with another may seem to have
- * been written later than it was: its answer waits longer than it had to.
+ * <p>Keys are hashed into a fixed number of slots. A collision can only make a reply wait longer.
  */
 final class Unconfirmed {
 
@@ -20,34 +19,33 @@ final class Unconfirmed {
 
   private final long[] lastWrites = new long[PLACES];
 
-  /** The last write that concerned more keys than it named. */
+  /** The offset of the last write that may have changed keys it did not name. */
   private long everywhere;
 
   private long latest;
 
-  /** Places of the keys that the request at work may change: {@code places[0, count)}. */
+  /** The slots of the keys that the current request may change: {@code places[0, count)}. */
   private int[] places = new int[16];
 
   private int count;
   private boolean anywhere;
 
-  /** Everything up to here counts as one write to every key. */
+  /** Treats every key as last written at this offset. */
   void startAt(long offset) {
     Arrays.fill(lastWrites, 0);
     everywhere = offset;
     latest = offset;
   }
 
-  /** A request begins. */
   void begin() {
     count = 0;
     anywhere = false;
   }
 
   /**
-   * A command runs that may change data.
+   * Records the keys of a write command.
    *
-   * @return up to where its answer rests on the stream if it changes nothing
+   * @return the offset that its reply depends on if it changes nothing
    */
   long runs(Command command, Args args) {
     int first = count;
@@ -62,7 +60,7 @@ final class Unconfirmed {
     return upTo;
   }
 
-  /** A script that may change data reads; returns up to where what it sees rests on the stream. */
+  /** Returns the offset that a read inside a writing script depends on. */
   long reads(Command command, Args args) {
     int before = count;
     boolean wasAnywhere = anywhere;
@@ -72,7 +70,7 @@ final class Unconfirmed {
     return upTo;
   }
 
-  /** Returns whether these are all keys that it may change. */
+  /** Records the command's keys. Returns false if it may also change others. */
   private boolean take(Command command, Args args) {
     for (KeySpec spec : command.keys()) {
       List<Integer> positions = spec.positions(command.name(), args);
@@ -103,7 +101,7 @@ final class Unconfirmed {
     return (hash ^ hash >>> 16) & PLACES - 1;
   }
 
-  /** The request has changed something, and its changes end here in the stream. */
+  /** Records that the current request has written, up to this offset. */
   void wrote(long offset) {
     latest = offset;
     if (anywhere) {

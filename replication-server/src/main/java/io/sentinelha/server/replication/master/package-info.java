@@ -1,4 +1,4 @@
-/** Serves replicas, and waits for them. */
+/** The master's side of replication: full syncs, streaming and waiting for acknowledgements. */
 @NullMarked
 package io.sentinelha.server.replication.master;
 

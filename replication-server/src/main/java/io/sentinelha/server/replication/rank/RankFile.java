@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a server knows about its data beyond what they say themselves: a small file beside them,
- * replaced as a whole. Without it a server knows less and says so, so no fault of it ends a start.
+ * Reads and atomically writes {@code replication.rank}. A missing or corrupt file only leaves the
+ * rank unknown, so it never prevents a start.
  */
 final class RankFile {
 
@@ -31,11 +31,11 @@ final class RankFile {
       Pattern.compile("format 1\nrank (\\S+)\nhistory (\\S+)\nawaits((?: \\S++)*+)\n");
 
   /**
-   * What it says.
+   * The content of the file.
    *
-   * @param rank null if it is not known
-   * @param history in which the rank grows from there on; null if it stands still
-   * @param awaited replicas that have more than this master came back with
+   * @param rank null if unknown
+   * @param history the replication ID under which the rank grows with the offset; null if frozen
+   * @param awaited the replicas that have writes which this master lost in a restart
    */
   record Notes(@Nullable Rank rank, @Nullable String history, List<String> awaited) {
     static final Notes EMPTY = new Notes(null, null, List.of());

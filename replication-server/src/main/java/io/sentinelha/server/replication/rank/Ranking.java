@@ -13,9 +13,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Rank} of our data. It grows with the offset while they are in the history of a term,
- * and stands still from when they leave it until a master begins the next term: what is written in
- * between is not confirmed, and must not count.
+ * Tracks the {@link Rank} of an unmanaged server's data, which orders servers by how recent their
+ * data is. The rank grows with the offset during a term. It is frozen from a change of the
+ * replication ID until the next term starts, because writes in between are not confirmed.
  */
 public final class Ranking {
 
@@ -26,7 +26,7 @@ public final class Ranking {
   private final ReplicationSettings settings;
   private Notes notes = Notes.EMPTY;
 
-  /** Servers that have nothing to do with sync-replicas get no file. */
+  /** A server that has never used sync-replicas gets no rank file. */
   private boolean hasFile;
 
   public Ranking(Persistence persistence, History history, ReplicationSettings settings) {
@@ -37,9 +37,9 @@ public final class Ranking {
   }
 
   /**
-   * The data have been loaded. The file counts as far as it fits them: they may be older.
+   * Restores the rank after loading, unless the data is older than the rank file.
    *
-   * @param position where they were when they were saved; null if they do not say
+   * @param position the replication position of the loaded data, or null if it has none
    */
   public void start(@Nullable StreamPosition position, boolean isEmpty) {
     RankFile file = new RankFile(persistence.folder());
@@ -57,20 +57,20 @@ public final class Ranking {
     }
   }
 
-  /** Null if it is not known. */
+  /** The current rank, or null if unknown. */
   public @Nullable Rank rank() {
     Rank noted = notes.rank();
     return noted != null && isInTerm() ? noted.at(history.offset()) : noted;
   }
 
-  /** Whether anybody has a use for it. */
+  /** Whether the rank is stored and reported. */
   public boolean isKept() {
     return hasFile || settings.syncReplicas.value() > 0;
   }
 
   /**
-   * What a replica must exceed to have more than this master. One that was elected has all that was
-   * acknowledged before, however far the master before it went on alone.
+   * The rank that a replica must exceed to be ahead of this master. An elected master has every
+   * write confirmed before its election, however far the previous master continued alone.
    */
   public Rank asMaster(long fencedIn) {
     Rank own = Objects.requireNonNullElse(rank(), Rank.NONE);
@@ -87,7 +87,7 @@ public final class Ranking {
     return new Rank(last.era(), next, offset);
   }
 
-  /** Whether one rank is known to be higher than another. */
+  /** Whether the ranks are comparable and the first is higher. */
   public static boolean isAbove(Rank one, Rank other) {
     return (one.era() == other.era() || other.equals(Rank.NONE)) && one.compareTo(other) > 0;
   }
@@ -102,29 +102,30 @@ public final class Ranking {
     }
   }
 
-  /** We have all the data of a server of this rank, so ours is no lower. */
+  /** Adopts the higher rank of a server whose data this server has in full. */
   public void raiseTo(Rank theirs) {
     if (!isInTerm() && isAbove(theirs, Objects.requireNonNullElse(rank(), Rank.NONE))) {
       note(theirs, null);
     }
   }
 
-  /** Data have been copied, and they may be anybody's until a term is told. */
+  /** After a full sync, the rank of a formerly empty server is unknown until a term arrives. */
   public void copied() {
     if (Rank.NONE.equals(notes.rank())) {
       note(null, null);
     }
   }
 
-  /** Somebody has said that our data may go. */
+  /** Resets the rank, so that any master may replace this server's data. */
   public void giveUp() {
     note(Rank.NONE, null);
   }
 
   /**
-   * As a master: begins a term unless it has one, and returns what to tell replicas of it.
+   * On a master, starts a term if there is none, and returns its announcement for replicas.
    *
-   * @param wasPromoted whether this process was; an earlier one's election is void without its data
+   * @param wasPromoted whether this process was promoted; the election of an earlier process is
+   *     void if its data was lost
    */
   public String term(long fencedIn, boolean wasPromoted) {
     if (!isInTerm()) {
@@ -136,12 +137,12 @@ public final class Ranking {
     return String.valueOf(notes.rank()) + SEPARATOR + history.id();
   }
 
-  /** The id of a history is random already. */
+  /** Derives a random era from the replication ID. */
   private long drawEra() {
     return 1L + Integer.toUnsignedLong(history.id().hashCode());
   }
 
-  /** As a replica: the stream tells of a term. That of an earlier history is over. */
+  /** On a replica, adopts an announced term, unless it belongs to an earlier replication ID. */
   public void follow(String term) {
     if (!isInTerm() && term.endsWith(SEPARATOR + history.id())) {
       Rank told = ViewText.rank(term.substring(0, term.indexOf(SEPARATOR))).orElse(null);
@@ -152,7 +153,7 @@ public final class Ranking {
     }
   }
 
-  /** The replicas that have more than this master came back with, by address. */
+  /** The addresses of replicas that have writes which this master lost in a restart. */
   public List<String> awaited() {
     return notes.awaited();
   }

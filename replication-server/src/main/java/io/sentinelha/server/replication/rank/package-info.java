@@ -1,4 +1,4 @@
-/** How late the data of a server are, so that those of any two can be compared. */
+/** Tracks and stores the rank, by which the data of any two servers can be compared. */
 @NullMarked
 package io.sentinelha.server.replication.rank;
 

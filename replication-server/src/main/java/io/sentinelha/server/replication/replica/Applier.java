@@ -18,28 +18,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the stream of a master. What has been run is passed on, byte for byte, to our own stream: so
- * our offset says what we have, and those who follow us have the same offsets. Within a transaction
- * nothing counts before its end: who loses the master there asks for all of it again. A command
- * that cannot be run here ends it: neither it nor what follows counts.
+ * Executes the master's replication stream on a replica. Executed bytes are appended unchanged to
+ * the local backlog, so that the offset matches the data and sub-replicas see the same offsets. A
+ * transaction advances the offset only when it is complete. A command that cannot be executed stops
+ * the stream at the offset before it.
  */
 public final class Applier {
 
   private static final Logger log = LoggerFactory.getLogger(Applier.class);
   private static final byte[] NONE = {};
 
-  /** Of one argument: what the largest value of a server of today may have. */
+  /** The maximum length of an argument: the largest value that current servers allow. */
   private static final long LONGEST_ARGUMENT = 1 << 30;
 
-  /** Of a transaction or command that has not come whole. */
+  /** The maximum size of an incomplete transaction or command. */
   private static final int MOST_KEPT = Integer.MAX_VALUE - (64 << 10);
 
-  /** A larger array is given back when it is empty. */
+  /** A buffer that has grown beyond this size is released when it is empty. */
   private static final int MOST_IDLE = 256 << 10;
 
   /**
-   * Masters of some version pass these on, and they change no data: failing here they do no harm.
-   * SCRIPT LOAD and SCRIPT FLUSH come from Redis before 7.0.
+   * Propagated commands that change no data, so that their failure is harmless. Redis before 7.0
+   * propagates SCRIPT LOAD and SCRIPT FLUSH.
    */
   private static final Set<String> WITHOUT_DATA =
       Set.of("ping", "publish", "replconf", "script", "spublish");
@@ -50,24 +50,24 @@ public final class Applier {
   private final Consumer<Args> acknowledge;
   private final RequestReader reader = new RequestReader();
 
-  /** What has arrived and does not count yet: {@code kept[0, keptTo)}. */
+  /** Received bytes that are not yet part of the offset: {@code kept[0, keptTo)}. */
   private byte[] kept = NONE;
 
   private int keptTo;
 
-  /** Of that, what the commands of an open transaction take. */
+  /** How many of those bytes are commands already queued in an open transaction. */
   private int keptRun;
 
-  /** Nothing is run behind it. */
+  /** The command that stopped the stream, or null. */
   private @Nullable Refusal refusal;
 
   private boolean ended;
 
   /**
-   * A runner.
+   * Creates an applier.
    *
-   * @param client that the commands are those of; it writes no replies
-   * @param acknowledge is given the master's question, and sends how far we are
+   * @param client the client that executes the commands, with replies turned off
+   * @param acknowledge handles REPLCONF GETACK
    */
   public Applier(
       Engine engine, ReplicationStream stream, Client client, Consumer<Args> acknowledge) {
@@ -78,26 +78,21 @@ public final class Applier {
     client.reply().onError(this::failed);
   }
 
-  /** The command that the stream has stopped before; null if it goes on. */
   public @Nullable Refusal refusal() {
     return refusal;
   }
 
-  /** Bytes that have arrived and do not count yet. */
+  /** The number of received bytes that are not yet part of the offset. */
   long pending() {
     return keptTo;
   }
 
-  /** The link is over: what has arrived and not been run is not run any more. */
+  /** Stops execution because the link has closed. Remaining input is discarded. */
   void end() {
     ended = true;
   }
 
-  /**
-   * Runs what has arrived.
-   *
-   * @return why the stream cannot be gone on with; null if it can
-   */
+  /** Executes the received bytes. Returns the reason why the stream cannot continue, or null. */
   public @Nullable String receive(byte[] bytes, int from, int to) {
     engine.keys().masterRuns(true);
     try {
@@ -131,15 +126,15 @@ public final class Applier {
   }
 
   /**
-   * Runs commands.
+   * Executes the complete commands in a buffer.
    *
-   * @param start of what does not count yet
-   * @param first where the next command begins
+   * @param start the first byte that is not yet part of the offset
+   * @param first the start of the next command
    */
   private @Nullable String run(byte[] bytes, int start, int first, int end)
       throws ProtocolException {
     int counted = start;
-    int done = start; // Up to where everything has been run, and no transaction is open.
+    int done = start; // The end of the last executed command outside a transaction.
     int at = first;
     while (at < end && !ended) {
       if (bytes[at] != '*' && bytes[at] != '\n' && bytes[at] != '\r') {
@@ -168,7 +163,7 @@ public final class Applier {
       }
     }
     if (ended) {
-      return null; // A command that was just run has ended the link: what it led to counts.
+      return null; // A command has closed the link, so leave the offset as it is now.
     }
     counted = pass(bytes, counted, done);
     keepRest(bytes, counted, at, end);
@@ -207,7 +202,7 @@ public final class Applier {
       if (!engine.executor().replay(client, args)) {
         refuse(args.printed(0), "there is no such command here, or not of this form", false);
       } else if (refusal != null && client.isClosing()) {
-        refusal = refusal.halfDone(); // By an exception: who knows how far it came.
+        refusal = refusal.halfDone(); // An exception may have interrupted the command at any point.
       }
     } catch (RuntimeException | OutOfMemoryError e) {
       log.error("a command of the master failed", e);
@@ -215,10 +210,10 @@ public final class Applier {
     }
   }
 
-  /** A command has answered with an error; it is still running. */
+  /** Called while a command is writing an error reply. */
   private void failed() {
     Command command = client.running();
-    // What stands behind the first word may repeat arguments.
+    // Keep only the error code: the message may contain client data.
     String code = new String(client.reply().lastError(), ISO_8859_1).split(" ", 2)[0];
     refuse(
         command == null ? "exec" : command.fullName(),

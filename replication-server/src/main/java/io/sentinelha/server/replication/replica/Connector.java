@@ -8,7 +8,10 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.wire.Dialer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens links to a master, or to a replica that has more, and says who we are. */
+/**
+ * Opens replication links, to the master or to the source of a fetch, and sends the AUTH and
+ * REPLCONF commands of the handshake.
+ */
 final class Connector {
 
   private final OwnParts parts;
@@ -22,7 +25,7 @@ final class Connector {
     this.engine = engine;
   }
 
-  /** Null at the end of the server. */
+  /** Sets the dialer; null at shutdown. */
   void use(@Nullable Dialer means) {
     dialer = means;
   }
@@ -31,7 +34,7 @@ final class Connector {
     return dialer != null;
   }
 
-  /** Asks a server for its stream from where our data end; null when this server is ending. */
+  /** Connects and requests the stream from the current offset. Returns null during shutdown. */
   @Nullable MasterLink dial(Master master, MasterLinkOwner owner, boolean asksToTakeOver) {
     Dialer means = dialer;
     if (means == null) {
@@ -51,7 +54,7 @@ final class Connector {
     return next;
   }
 
-  /** What a replica says of itself before it asks for the stream. */
+  /** Sends the credentials, address and capabilities that precede PSYNC. */
   void introduce(Handshake handshake) {
     ReplicationSettings settings = parts.settings();
     String password = settings.masterAuth.value();

@@ -11,10 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps data from being replaced by nothing: a master that died and came back without its data has
- * none, and a history that nobody knows. Who means it says REPLICAOF once more.
- *
- * @see "docs/server.md, An empty master"
+ * Implements {@code replica-refuse-empty-master}: keeps a replica's data when its master has
+ * restarted empty, with an unknown replication ID. An operator overrides this by repeating
+ * REPLICAOF.
  */
 public final class EmptyMasters {
 
@@ -36,34 +35,28 @@ public final class EmptyMasters {
     return engine.databases().stream().mapToLong(db -> db.keys().size()).sum();
   }
 
-  /** Whether the last attempt ended with a refusal. */
+  /** Whether the last sync was refused. */
   boolean hasRefused() {
     return refused;
   }
 
-  /** Refusals since the start. */
   long count() {
     return count;
   }
 
-  /** REPLICAOF was given: by hand and after a refusal, that means that the data may go. */
+  /** Handles REPLICAOF. After a refusal, an operator's REPLICAOF permits the empty sync. */
   void ordered(boolean byHand) {
     allowed = refused && byHand;
     refused = false;
   }
 
-  /** A master was followed, or none is. */
+  /** Resets the state after a successful sync or a promotion. */
   void forget() {
     allowed = false;
     refused = false;
   }
 
-  /**
-   * Why our data stay, though the master has none.
-   *
-   * @param history that our data belong to
-   * @return null if they may go
-   */
+  /** Checks a full sync without keys. Returns the reason to refuse it, or null to accept it. */
   @Nullable String refusal(MasterLink from, History history, String master) {
     boolean isOurs =
         from.dumpId().equalsIgnoreCase(history.id()) && from.dumpOffset() >= history.offset();

@@ -13,15 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * FAILOVER: hands the part of the master over to a replica. Writes wait until the replica has
- * everything; then we follow it, and it becomes the master by that.
+ * Implements Redis's FAILOVER command on the master. It pauses writes until the target replica has
+ * caught up, then becomes its replica and promotes it with PSYNC FAILOVER.
  */
 public final class Failover {
 
   private static final Logger log = LoggerFactory.getLogger(Failover.class);
   private static final long NEVER = 0;
 
-  /** How far it has come. */
   private enum State {
     NONE("no-failover"),
     WAITING("waiting-for-sync"),
@@ -34,7 +33,6 @@ public final class Failover {
     }
   }
 
-  /** Where a replica listens. */
   private record Target(String host, int port) {}
 
   private final Engine engine;
@@ -53,7 +51,7 @@ public final class Failover {
     this.upstream = upstream;
   }
 
-  /** As INFO tells it. */
+  /** The value of {@code master_failover_state} in INFO. */
   public String state() {
     return state.word;
   }
@@ -141,7 +139,7 @@ public final class Failover {
     return which.host() + ":" + which.port();
   }
 
-  /** Ten times a second, and when a replica has acknowledged something. */
+  /** Proceeds once a replica has caught up or time is up. Runs every 100 ms and on each ACK. */
   public void check() {
     if (state != State.WAITING) {
       return;
@@ -170,7 +168,7 @@ public final class Failover {
 
   private void run(Target to) {
     state = State.RUNNING;
-    // Not in the middle of what told us: this may have been an acknowledgement of the replica.
+    // Defer the role change: the caller may be processing this replica's ACK.
     engine.scheduler().after(0, () -> follow(to));
   }
 
@@ -180,14 +178,14 @@ public final class Failover {
     }
   }
 
-  /** The replica has become the master, and we follow it. */
+  /** The target has become the master. */
   void succeeded() {
     if (state != State.NONE) {
       clear();
     }
   }
 
-  /** The replica refuses: we are the master again, and writes go on. */
+  /** The target has refused, so this server becomes the master again and resumes writes. */
   void failed(String why) {
     if (state != State.NONE) {
       abort(why);

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The highest epoch that this server was fenced in, and whether it still is: a small file, replaced
- * as a whole and on disk before anybody is told.
+ * Reads and atomically writes {@code replication.fence}, which records the highest epoch in which
+ * this replica was fenced and whether it still is.
  */
 final class FenceFile {
 
@@ -19,10 +19,10 @@ final class FenceFile {
   private static final Pattern TEXT = Pattern.compile("epoch (\\d{1,19})\nfenced (yes|no)\n");
 
   /**
-   * What it says.
+   * The content of the file.
    *
-   * @param epoch 0 if there was no fence ever
-   * @param isUp whether no master is followed
+   * @param epoch 0 if the server has never been fenced
+   * @param isUp whether it is fenced now
    */
   record Fence(long epoch, boolean isUp) {
     static final Fence NONE = new Fence(0, false);
@@ -38,11 +38,7 @@ final class FenceFile {
     this.path = folder.resolve(NAME);
   }
 
-  /**
-   * Reads it.
-   *
-   * @throws IllegalArgumentException with a sentence for the user if it cannot be read
-   */
+  /** Throws {@link IllegalArgumentException} with a message for the user if it is unreadable. */
   Fence read() {
     if (!Files.exists(path)) {
       return Fence.NONE;

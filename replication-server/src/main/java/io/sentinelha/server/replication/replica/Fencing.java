@@ -7,10 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether we follow nobody until somebody says whom: a supervisor that is about to choose a master
- * wants to know what each replica has, and that it gets no more.
- *
- * @see "docs/server.md, Fences"
+ * The durable fence of a replica. A fenced replica takes no data from its master, so that its
+ * offset stays fixed while a supervisor selects the new master.
  */
 public final class Fencing {
 
@@ -23,7 +21,9 @@ public final class Fencing {
     this.persistence = persistence;
   }
 
-  /** Reads what was before the start. Throws {@link IllegalArgumentException} if it cannot. */
+  /**
+   * Restores the fence at start-up. Throws {@link IllegalArgumentException} if it is unreadable.
+   */
   void start(boolean isReplica) {
     fence = file().read();
     if (!fence.isUp()) {
@@ -47,15 +47,15 @@ public final class Fencing {
     return fence.isUp();
   }
 
-  /** The highest epoch of a fence so far; 0 if there was none. */
+  /** The highest epoch in which this server was fenced, or 0. */
   public long epoch() {
     return fence.epoch();
   }
 
   /**
-   * Puts a fence up, and has that on disk before it returns.
+   * Sets the fence, which is on disk when this returns.
    *
-   * @throws IOException if it cannot be written; nothing is changed then
+   * @throws IOException if the file cannot be written; the state is then unchanged
    */
   void raise(long epoch) throws IOException {
     Fence next = new Fence(epoch, true);
@@ -63,7 +63,7 @@ public final class Fencing {
     fence = next;
   }
 
-  /** Somebody has said whom to follow. */
+  /** Removes the fence, but remembers its epoch. */
   void lift() {
     if (!fence.isUp()) {
       return;

@@ -11,17 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the end of the stream from another fenced replica, which has more of it and may not be
- * promoted. Our fence stays up meanwhile, so the old master gets no confirmation from here.
- *
- * @see "docs/server.md, Fences"
+ * Implements REPLICATION FETCH: the replica to be promoted copies the writes it lacks from another
+ * fenced replica that is ahead but ineligible. The fence stays in place, so the old master gets no
+ * acknowledgement from this replica.
  */
 public final class Fetch implements MasterLinkOwner {
 
-  /** The option of REPLCONF by which the other replica is told the epoch. */
+  /** The REPLCONF option that sends the epoch to the source replica. */
   public static final String OPTION = "fenced";
 
-  /** The leader waits meanwhile, and may have another replica to try. */
+  /** A short handshake timeout, because the leader is waiting and may have another candidate. */
   private static final long GREETING_MILLIS = 5000;
 
   private static final Logger log = LoggerFactory.getLogger(Fetch.class);
@@ -35,7 +34,7 @@ public final class Fetch implements MasterLinkOwner {
   private long epoch;
   private Position wanted = new Position("", 0);
 
-  /** The epoch in which an attempt has failed, and why. */
+  /** The epoch of the last failed attempt. */
   private long failedIn;
 
   private String failure = "";
@@ -47,7 +46,7 @@ public final class Fetch implements MasterLinkOwner {
     this.standing = standing;
   }
 
-  /** Why nothing can be fetched in this epoch; null if it can. */
+  /** Returns the reason why a fetch is impossible in this epoch, or null. */
   @Nullable String obstacle(long asked, boolean mayCopyAll) {
     if (failedIn == asked) {
       return failure;
@@ -58,10 +57,10 @@ public final class Fetch implements MasterLinkOwner {
   }
 
   /**
-   * Begins unless it is under way: the command is repeated until it is done.
+   * Starts the fetch unless it is running or complete. The leader repeats the command until then.
    *
-   * @param history that the source's data must belong to; empty if the source checks instead that
-   *     its data include ours
+   * @param history the replication ID that the source's data must have; empty if the source checks
+   *     instead that it has all of this server's data
    */
   void begin(long asked, Master from, long offset, String history) {
     String name = from.host() + ":" + from.port();
@@ -90,7 +89,7 @@ public final class Fetch implements MasterLinkOwner {
     return link;
   }
 
-  /** Every now and then. */
+  /** Checks for completion and timeouts. Runs every 100 ms. */
   void tick() {
     MasterLink current = link;
     if (current != null && isDone()) {
@@ -103,7 +102,6 @@ public final class Fetch implements MasterLinkOwner {
     }
   }
 
-  /** Once a second. */
   void everySecond() {
     MasterLink current = link;
     if (current != null) {
@@ -131,7 +129,8 @@ public final class Fetch implements MasterLinkOwner {
 
   @Override
   public @Nullable String install(MasterLink from, SideLoad load) {
-    // A managed source does not check our data, and may have lost its own since its promise.
+    // A managed source does not check this server's data, and may have lost its own since its
+    // promise.
     boolean unchecked =
         parts.participant().isManaged()
             && !new Position(from.dumpId(), from.dumpOffset()).covers(wanted);
@@ -147,7 +146,7 @@ public final class Fetch implements MasterLinkOwner {
 
   @Override
   public long acknowledgeable() {
-    return parts.history().offset(); // No reply rests on it.
+    return parts.history().offset(); // No client reply depends on this ACK.
   }
 
   @Override

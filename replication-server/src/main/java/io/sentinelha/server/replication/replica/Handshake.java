@@ -6,31 +6,31 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a replica says to a master before the stream, and what it makes of the answers. Knows no
- * sockets and no time.
+ * The replica's side of the replication handshake: PING, AUTH and REPLCONF, then PSYNC. A state
+ * machine without sockets or timers.
  */
 final class Handshake {
 
-  /** What it needs of others. */
+  /** Supplies the introduction and receives the outcome. */
   interface Partner {
 
-    /** Says what comes before PSYNC. */
+    /** Sends the commands that precede PSYNC. */
     void introduce(Handshake handshake);
 
-    /** The data come, and then the stream, from behind this offset of this history. */
+    /** A full resync follows, with a snapshot at this replication ID and offset. */
     void full(String id, long offset);
 
-    /** The stream goes on where we are; under another id if one is named. */
+    /** A partial resync follows, under a new replication ID if one is given. */
     void partial(@Nullable String id);
 
-    /** The data come, and then the stream of a server that knows nothing of histories. */
+    /** A full sync follows from a master that supports only SYNC. */
     void old();
 
-    /** The handshake has ended without a stream. */
+    /** The handshake has ended without a sync. */
     void failed(Loss loss, String why);
   }
 
-  /** Why a reply ends the handshake. */
+  /** The reason why a reply ends the handshake. */
   record Objection(Loss loss, String why) {}
 
   private static final int ID_LENGTH = 40;
@@ -43,7 +43,7 @@ final class Handshake {
     OVER
   }
 
-  /** A command whose answer has not come yet. */
+  /** Checks the reply to a sent command. Returns null to continue. */
   interface Sent {
     @Nullable Objection judge(String reply);
   }
@@ -58,11 +58,11 @@ final class Handshake {
   private boolean wantsStream = true;
 
   /**
-   * A talk.
+   * Creates a handshake.
    *
-   * @param id of our history; {@code ?} if there is nothing to go on from
-   * @param from the byte that we need next; -1 without a history
-   * @param handsOver whether the other one shall become the master, as which it is not known yet
+   * @param id the replication ID to resume, or {@code ?} for a full sync
+   * @param from the next offset needed, or -1 for a full sync
+   * @param handsOver whether to send PSYNC FAILOVER, which promotes the peer
    */
   Handshake(Partner partner, LinkOutput output, String id, long from, boolean handsOver) {
     this.partner = partner;
@@ -80,7 +80,7 @@ final class Handshake {
     return stage == Stage.OVER;
   }
 
-  /** Says something about ourselves. */
+  /** Sends an introduction command. If {@code mustWork}, an error reply ends the handshake. */
   void say(boolean mustWork, String... words) {
     say(
         reply -> {
@@ -99,12 +99,12 @@ final class Handshake {
     output.send(words);
   }
 
-  /** The talk ends when the master has answered what was said. */
+  /** Ends the handshake after the introduction, without PSYNC. */
   void askForNothing() {
     wantsStream = false;
   }
 
-  /** The next line of the master, without its end. Empty ones only say that it is there. */
+  /** Handles one reply line, without its terminator. Empty lines are keep-alives. */
   void line(String line) {
     if (line.isEmpty()) {
       return;
@@ -122,7 +122,7 @@ final class Handshake {
         line.startsWith("-NOAUTH")
             || line.startsWith("-NOPERM")
             || line.startsWith("-ERR operation not permitted");
-    // A replica that serves no stale data may give the end of its stream all the same.
+    // A replica with replica-serve-stale-data off can still serve a fetch.
     if (!line.startsWith("+") && !asksForPassword && !line.startsWith("-MASTERDOWN")) {
       fail("Error reply to PING from master: '" + shown(line) + "'");
       return;
@@ -208,7 +208,7 @@ final class Handshake {
     return text.matches("[\\x21-\\x7e]{" + ID_LENGTH + "}");
   }
 
-  /** Of what a stranger sent: not too much, and nothing that is no text. */
+  /** Makes untrusted text safe to log: truncates it and replaces unprintable characters. */
   static String shown(String line) {
     String text = line.replaceAll("[^\\x20-\\x7e]", ".");
     return text.length() <= LONGEST_SHOWN ? text : text.substring(0, LONGEST_SHOWN) + "...";

@@ -1,10 +1,10 @@
 package io.sentinelha.server.replication.replica;
 
-/** How far a connection to a master is; the words are those of ROLE. */
+/** The stages of a replica's link to its master, with the names that ROLE reports. */
 enum LinkStage {
   CONNECTING("connecting"),
   HANDSHAKE("handshake"),
-  /** The master prepares a dump. */
+  /** Waiting for the master to start sending the RDB. */
   ANNOUNCEMENT("sync"),
   TRANSFER("sync"),
   LOADING("sync"),
@@ -25,7 +25,7 @@ enum LinkStage {
     return this == ANNOUNCEMENT || this == TRANSFER || this == LOADING;
   }
 
-  /** What it means if nothing is heard of the master any more. */
+  /** The log message for a timeout in this stage. */
   String timeoutText() {
     if (isSyncing()) {
       return "Timeout receiving bulk data from MASTER... If the problem persists try to set the"

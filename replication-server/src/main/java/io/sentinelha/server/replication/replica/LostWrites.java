@@ -13,22 +13,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps writes that were acknowledged with our help from being replaced by the data of a master
- * that came back without them: from an old dump, or with nothing but what clients have written
- * since. With sync-replicas we tell a master that we have followed before how far we went with it;
- * one that does not have that says so, and is not followed. Who means it says REPLICAOF once more.
+ * Keeps a replica from discarding confirmed writes when its master has restarted without them. With
+ * sync-replicas, the replica reports its position in the handshake; a master that lacks it replies
+ * LOSTWRITES, and the replica does not sync. An operator overrides this by repeating REPLICAOF.
  *
- * @see EmptyMasters where nobody counts on every write
+ * @see EmptyMasters the weaker protection for asynchronous replication
  */
 public final class LostWrites {
 
-  /** The option of REPLCONF, and how the master's refusal begins. */
+  /** The REPLCONF option for the position that was replicated from this same master. */
   public static final String OPTION = "history";
 
-  /** The same from a replica that has never followed this master, which succeeds the one before. */
+  /** The REPLCONF option for the position that a new master must have from its predecessor. */
   public static final String INHERITED = "inherited";
 
-  /** From any: its history, offset and rank. Only a master that has confirmed nothing yet minds. */
+  /**
+   * The REPLCONF option for position and rank. A master checks it only until it confirms a write.
+   */
   public static final String HOLDS = "holds";
 
   public static final String CODE = "LOSTWRITES";
@@ -40,13 +41,13 @@ public final class LostWrites {
   private final ReplicationSettings settings;
   private final Ranking ranking;
 
-  /** Whether the stream of this master has flowed since we were told to follow it. */
+  /** Whether this replica has synced with the current master since REPLICAOF. */
   private boolean hasFollowed;
 
-  /** What the master that we were told to follow had when it was promoted; null if unknown. */
+  /** The position that the new master must have had when it was promoted, or null if unknown. */
   private @Nullable String inherited;
 
-  /** Whether all our data came from a master; what we wrote ourselves may be unconfirmed. */
+  /** Whether all data came from a master. This server's own writes may be unconfirmed. */
   private boolean isCopy;
 
   private boolean refused;
@@ -57,14 +58,14 @@ public final class LostWrites {
     this.settings = settings;
   }
 
-  /** Whether the last attempt ended because the master lacks writes that we have. */
+  /** Whether the last handshake ended because the master lacks writes that this replica has. */
   boolean hasRefused() {
     return refused;
   }
 
   /**
-   * We were a master, and are told to follow another. That one may be restarted before we have
-   * reached it for the first time, and come back with less than we had confirmed.
+   * This master becomes a replica. The new master must have all confirmed writes, which it could
+   * lose by restarting before the first connection.
    */
   void demoted(History history, long confirmed) {
     forget();
@@ -72,8 +73,8 @@ public final class LostWrites {
   }
 
   /**
-   * We are a replica, and are told to follow another master. Whoever fenced us has promoted nobody
-   * who has less.
+   * This replica gets another master. If it was fenced, the leader has promoted a server with at
+   * least the same data.
    */
   void redirected(History history, boolean wasFenced) {
     if (!wasFenced) {
@@ -89,13 +90,13 @@ public final class LostWrites {
     inherited = offset > 0 ? history.id() + ":" + offset : null;
   }
 
-  /** Somebody insists on the master that was refused. */
+  /** An operator has chosen to sync with the refused master. */
   void letGo() {
     forget();
     ranking.giveUp();
   }
 
-  /** We are a master. */
+  /** Resets the state. */
   void forget() {
     inherited = null;
     hasFollowed = false;
@@ -103,14 +104,14 @@ public final class LostWrites {
     refused = false;
   }
 
-  /** The stream flows. */
+  /** The link to the master is up. */
   void flows() {
     forget();
     hasFollowed = true;
     isCopy = true;
   }
 
-  /** Tells the master what it must have. */
+  /** Reports the positions that the master must have. */
   void tell(Handshake handshake, Standing standing, History history) {
     boolean isOn = settings.syncReplicas.value() > 0;
     String all = history.id() + ":" + history.offset();
@@ -125,12 +126,12 @@ public final class LostWrites {
     }
   }
 
-  /** The master has nothing against that, though its stream was not asked for. */
+  /** The master did not object, although no sync followed. */
   void accepted() {
     refused = false;
   }
 
-  /** The master does not have that. */
+  /** The master has replied LOSTWRITES. Logs and publishes that once. */
   void told(String master, History history) {
     if (!refused) {
       log.warn(

@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection to a master, from the first byte to the last: handshake, perhaps a dump, then the
- * stream. What it means for the data is decided by its {@link MasterLinkOwner}.
+ * One connection from a replica to its master, through all stages: handshake, optional RDB
+ * transfer, and command stream. Its {@link MasterLinkOwner} decides what happens to the data.
  */
 final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.Listener {
 
   private static final Logger log = LoggerFactory.getLogger(MasterLink.class);
 
-  /** A line that has begun must end within this time. */
+  /** The time allowed for the rest of a partly received line. */
   private static final long LINE_MILLIS = 5000;
 
   private static final long PAUSE_LOOK_MILLIS = 2;
@@ -49,17 +49,17 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   private String dumpId = "";
   private long dumpOffset;
 
-  /** Whether the master knows what PSYNC is, and thus acknowledgements. */
+  /** Whether the master supports only SYNC, and therefore no acknowledgements. */
   private boolean isOld;
 
   private long lastReadMillis;
   private long upMillis;
 
   /**
-   * A link; {@link #open} follows.
+   * Creates a link. {@link #open} must follow.
    *
-   * @param id of what we can go on from; {@code ?} for nothing
-   * @param handsOver whether the other one is to become the master
+   * @param id the replication ID to resume, or {@code ?} for a full sync
+   * @param handsOver whether to promote the peer with PSYNC FAILOVER
    */
   MasterLink(
       Engine engine,
@@ -93,36 +93,36 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     return lastReadMillis;
   }
 
-  /** Since when the stream flows. */
+  /** When the command stream started. */
   long upMillis() {
     return upMillis;
   }
 
-  /** The dump that is arriving, or being loaded. */
+  /** The RDB being received or loaded, or null. */
   @Nullable IncomingDump dump() {
     Reception running = reception;
     return running == null ? null : running.dump();
   }
 
-  /** Bytes of the stream that have arrived and do not count yet. */
+  /** The number of received stream bytes that are not yet part of the offset. */
   long pending() {
     Applier running = applier;
     return running == null ? 0 : running.pending() + held.size();
   }
 
-  /** The database that the stream is in. */
+  /** The database that the stream has selected. */
   int database() {
     Client running = client;
     return running == null ? 0 : DataSession.of(running).db().index();
   }
 
-  /** The command that it ended before, if that is why it did. */
+  /** The command that stopped the stream, or null. */
   @Nullable Refusal refusal() {
     Applier running = applier;
     return running == null ? null : running.refusal();
   }
 
-  /** Whether the master knows nothing of histories. */
+  /** Whether the master supports only SYNC. */
   boolean isOld() {
     return isOld;
   }
@@ -135,7 +135,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     return dumpOffset;
   }
 
-  // --- Bytes ---
+  // --- Input ---
 
   @Override
   public void connected() {
@@ -160,7 +160,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
           return;
         }
         default -> {
-          held.write(bytes, at, to - at); // Beyond the dump; reading has been stopped.
+          held.write(bytes, at, to - at); // Stream bytes after the RDB; reading is suspended.
           return;
         }
       }
@@ -184,7 +184,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
       return;
     }
     if (text.isEmpty()) {
-      return; // It is still preparing the dump.
+      return; // A keep-alive while the master prepares the RDB.
     }
     IncomingDump announced = IncomingDump.announced(text);
     if (announced == null) {
@@ -262,7 +262,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     }
   }
 
-  /** The stream flows from here on. */
+  /** Enters the command stream stage. */
   private void flow(int database) {
     MasterWire to = wire;
     if (to == null) {
@@ -283,7 +283,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     runHeld();
   }
 
-  /** Under CLIENT PAUSE the data stays as it is, also on a replica. */
+  /** Buffers the stream during CLIENT PAUSE, which also freezes a replica's data. */
   private void hold(byte[] bytes, int from, int to) {
     if (held.size() == 0) {
       reading(false);
@@ -315,9 +315,9 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     }
   }
 
-  // --- Time ---
+  // --- Timers and acknowledgements ---
 
-  /** Every now and then, several times a second. */
+  /** Checks the timeouts. Runs every 100 ms. */
   void tick(long timeoutMillis) {
     Reception running = reception;
     long silence = engine.now() - lastReadMillis;
@@ -330,7 +330,6 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     }
   }
 
-  /** Once a second. */
   void everySecond() {
     if (stage == LinkStage.STREAM) {
       acknowledge();
@@ -346,14 +345,14 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     acknowledge();
   }
 
-  /** Tells the master how far we are. */
+  /** Sends REPLCONF ACK. */
   void acknowledge() {
     if (!isOld) {
       output.send("REPLCONF", "ACK", Long.toString(owner.acknowledgeable()));
     }
   }
 
-  // --- The end ---
+  // --- Closing ---
 
   @Override
   public void closed(String reason) {
@@ -365,7 +364,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
             : "the master went away after " + half.read() + " bytes of its dump: " + reason);
   }
 
-  /** Ends it because we want to. */
+  /** Closes the link deliberately. */
   void end() {
     lose(Loss.ENDED, "ended by us");
   }
@@ -395,7 +394,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     }
   }
 
-  // --- What the handshake needs ---
+  // --- Handshake callbacks ---
 
   @Override
   public void introduce(Handshake talk) {

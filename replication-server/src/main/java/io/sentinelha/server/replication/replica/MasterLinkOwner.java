@@ -4,52 +4,52 @@ import io.sentinelha.server.persist.load.SideLoad;
 import io.sentinelha.server.replication.wire.IncomingDump;
 import org.jspecify.annotations.Nullable;
 
-/** Who follows the master. */
+/** Receives the events of a {@link MasterLink}, and applies the received data to this server. */
 interface MasterLinkOwner {
 
   void introduce(Handshake handshake);
 
-  /** The dump has come whole and is read: takes the data over, or says why not. */
+  /** Installs the data of a completed full sync. Returns the reason for refusing it, or null. */
   @Nullable String install(MasterLink link, SideLoad load);
 
   /**
-   * Goes on with our own data.
+   * Accepts a partial resync.
    *
-   * @param id of the history from here on, if the master names it
-   * @return the database that the stream is in
+   * @param id the master's replication ID, if it sent one
+   * @return the database that the stream has selected
    */
   int goOn(@Nullable String id);
 
-  /** Begins to read a dump. */
+  /** Starts loading the master's RDB. */
   SideLoad load(IncomingDump payload, SideLoad.Listener listener);
 
-  /** Up to where the master may count on us. */
+  /** The offset that may be acknowledged to the master. */
   long acknowledgeable();
 
-  /** The stream tells of a master's term. */
+  /** The master has announced its term or view in the stream. */
   void toldTerm(String term);
 
-  /** The stream flows from here on. */
+  /** The command stream has started. */
   void up(MasterLink link);
 
-  /** It is over. */
+  /** The link has closed. */
   void lost(MasterLink link, Loss loss, String why);
 
-  /** What a loss means for the next attempt. */
+  /** Why a link closed, which determines the next attempt. */
   enum Loss {
-    /** The network, or the other end. */
+    /** A network or protocol error. */
     BROKEN,
-    /** The other end says so: not now. */
+    /** The peer is temporarily unable to sync. */
     NOT_NOW,
-    /** It came back without writes that we have. */
+    /** The master lacks writes that this replica has. */
     OUTDATED,
-    /** It does not want to become the master. */
+    /** The peer has refused to be promoted. */
     REJECTED,
-    /** What it sent cannot be used; asking for the same again is of no use. */
+    /** The received data is unusable, so repeating the same request would not help. */
     UNUSABLE,
-    /** A command of its stream cannot be run here: only a full sync brings what it has done. */
+    /** A replicated command cannot be executed here, so a full sync is needed. */
     REFUSED,
-    /** We ended it. */
+    /** This server closed the link deliberately. */
     ENDED
   }
 }

@@ -9,10 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The command of a master that could not be run here, and that our data lack until a full sync has
- * brought what it did. Whoever chooses a master should know.
- *
- * @see "docs/server.md, A command that cannot be run here"
+ * Remembers a replicated command that this replica could not execute. The data lacks its effect
+ * until the next full sync, and INFO reports that so that supervisors can take it into account.
  */
 public final class MissedCommand {
 
@@ -26,22 +24,22 @@ public final class MissedCommand {
     this.engine = engine;
   }
 
-  /** Null if our data lack nothing that we know of. */
+  /** The name of the command, or null if none is missing. */
   @Nullable String name() {
     Refusal now = missed;
     return now == null ? null : now.command();
   }
 
   /**
-   * Whether our data may have a part of it: then they are not those of the master's history at our
-   * offset, and neither we nor others may go on from there.
+   * Whether the command may be partly applied. The data then does not match the offset, so no
+   * partial resync may start from it.
    */
   public boolean isHalfDone() {
     Refusal now = missed;
     return now != null && now.isHalfDone();
   }
 
-  /** The replica has stopped before a command. */
+  /** Records, logs and publishes the command that stopped the stream. */
   void refused(Refusal refusal, String master) {
     missed = refusal;
     engine.stats().unexpectedErrors++;
@@ -54,7 +52,7 @@ public final class MissedCommand {
     engine.pubSub().publish(EVENT, (master + " " + refusal.command()).getBytes(UTF_8));
   }
 
-  /** A full sync has brought everything, or we follow nobody. */
+  /** Clears the record after a full sync or a promotion. */
   void forget() {
     missed = null;
   }

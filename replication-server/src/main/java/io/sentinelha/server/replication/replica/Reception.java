@@ -8,18 +8,17 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Getting a dump: what arrives is read while it arrives, no faster than the reader takes it. It is
- * complete when the master has said so and the reader has found its end.
+ * Feeds a master's RDB to the loader while it arrives, with backpressure on the socket. It is
+ * complete once the transfer has ended and the loader has reached the end of the RDB.
  */
 final class Reception {
 
-  /** Who gets it. */
   interface Listener {
 
-    /** Whether bytes shall arrive. */
+    /** Suspends or resumes reading from the socket. */
     void reading(boolean on);
 
-    /** Both ends agree that all is there. */
+    /** The RDB has been received and loaded completely. */
     void complete(SideLoad load);
 
     void unusable(String why);
@@ -27,7 +26,7 @@ final class Reception {
 
   private static final String TOO_MUCH = "the master sends more than the dump that it announced";
 
-  /** A writer that waits looks so often whether the reader has caught up. */
+  /** How often to poll whether the loader has caught up, while reading is suspended. */
   private static final long LOOK_MILLIS = 1;
 
   private final Engine engine;
@@ -35,13 +34,12 @@ final class Reception {
   private final Listener listener;
   private final SideLoad load;
 
-  /** The dump has been read to its own end. */
+  /** The loader has reached the end of the RDB. */
   private boolean isRead;
 
   private boolean waits;
   private boolean over;
 
-  /** Begins. */
   Reception(
       Engine engine,
       IncomingDump dump,
@@ -57,7 +55,7 @@ final class Reception {
     return dump;
   }
 
-  /** Takes bytes; returns where begins what does not belong to the dump, which has come then. */
+  /** Consumes received bytes. Returns the index of the first byte that is not part of the RDB. */
   int take(byte[] bytes, int from, int to) {
     int at = dump.take(bytes, from, to);
     if (dump.isComplete()) {
@@ -73,7 +71,7 @@ final class Reception {
     return at;
   }
 
-  /** All bytes have come: no more are wanted until the data are there. */
+  /** The transfer has ended. Suspends reading until the load is complete. */
   void arrived() {
     waits = false;
     listener.reading(false);
@@ -91,13 +89,13 @@ final class Reception {
       over = true;
       listener.complete(load);
     } else if (waits && !dump.pipe().hasRoom()) {
-      listener.unusable(TOO_MUCH); // Nobody would ever read what fills the pipe.
+      listener.unusable(TOO_MUCH); // The loader has finished and will never drain the pipe.
     } else {
-      isRead = true; // What the master calls its end comes next.
+      isRead = true; // The end of the transfer is still to come.
     }
   }
 
-  /** Whether it is the reader who is waited for, not the master. */
+  /** Whether reading is suspended for the loader, so that silence is not the master's fault. */
   boolean waits() {
     return waits;
   }
@@ -114,7 +112,7 @@ final class Reception {
     }
   }
 
-  /** Gives it up, unless it is complete. */
+  /** Cancels the load unless it is complete. */
   void cancel(String why) {
     if (!over) {
       over = true;

@@ -1,11 +1,11 @@
 package io.sentinelha.server.replication.replica;
 
 /**
- * A command of the master that cannot be run here.
+ * A replicated command that this replica cannot execute.
  *
- * @param command its name in lower case, as far as it can be printed
- * @param why never with arguments, which are data of clients
- * @param isHalfDone whether our data may have a part of it, or of its transaction
+ * @param command its printable name, in lower case
+ * @param why the reason, never with arguments, which are client data
+ * @param isHalfDone whether the command or its transaction may be partly applied
  */
 public record Refusal(String command, String why, boolean isHalfDone) {
 

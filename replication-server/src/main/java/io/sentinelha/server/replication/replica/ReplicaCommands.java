@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What clients say about whom we follow, and what they may not do while we follow somebody. */
+/**
+ * Handles REPLICAOF and the REPLICATION subcommands for fencing, and rejects writes and stale reads
+ * on a replica.
+ */
 final class ReplicaCommands {
 
   private static final Logger log = LoggerFactory.getLogger(ReplicaCommands.class);
@@ -30,7 +33,7 @@ final class ReplicaCommands {
       CommandError.of(
           "MASTERDOWN Link with MASTER is down and replica-serve-stale-data is set to 'no'.");
 
-  /** In which a client gives its next REPLICAOF. */
+  /** The epoch that a client has set for its next REPLICAOF. */
   private record OrderEpoch(long value) {}
 
   private final OwnParts parts;
@@ -101,8 +104,8 @@ final class ReplicaCommands {
               + " is over: this server has promised epoch "
               + promised);
     }
-    // Supervisors, ours and Redis Sentinel, give their orders in transactions. Such an order
-    // may be a repetition, or older than the fence.
+    // Supervisors, including Redis Sentinel, send REPLICAOF in a transaction. Such a command may be
+    // a retry or predate the fence, so it does not count as an operator's override.
     boolean byHand = given == null && !call.engine().isInTransaction();
     if (args.is(1, "NO") && args.is(2, "ONE")) {
       if (upstream.isReplica()) {
@@ -111,7 +114,8 @@ final class ReplicaCommands {
         upstream.promote();
       } else if (byHand && !parts.participant().state().leading()) {
         parts.participant().leave();
-        parts.ranking().await(List.of()); // What those replicas have may go.
+        // The operator accepts the loss of those replicas' writes.
+        parts.ranking().await(List.of());
       }
       call.reply().ok();
       return;
@@ -170,7 +174,9 @@ final class ReplicaCommands {
         "STALEEPOCH Epoch " + epoch + " is over: this replica was fenced in " + last);
   }
 
-  /** REPLICATION EPOCH epoch: the next REPLICAOF is a supervisor's, and lifts no later fence. */
+  /**
+   * REPLICATION EPOCH epoch: marks the next REPLICAOF as a supervisor's. It lifts no later fence.
+   */
   private static void epoch(Call call) {
     long epoch = call.args().number(2);
     if (epoch < 0) {
@@ -180,7 +186,7 @@ final class ReplicaCommands {
     call.reply().ok();
   }
 
-  /** REPLICATION UNFENCE epoch: goes on as before, unless somebody else has fenced it since. */
+  /** REPLICATION UNFENCE epoch: resumes replication, unless a later epoch has fenced it since. */
   private void unfence(Call call) {
     long epoch = epochOf(call);
     MasterLink link = upstream.link();
@@ -192,7 +198,8 @@ final class ReplicaCommands {
     } else if (parts.participant().isManaged()
         && epoch >= parts.participant().state().promised().epoch()
         && (link == null || link.stage() == LinkStage.HANDSHAKE)) {
-      upstream.reconnect(); // A handshake under way may have asked before the master led.
+      // The running handshake may have started before the master led its term.
+      upstream.reconnect();
     }
     call.reply().ok();
   }

@@ -8,7 +8,7 @@ import io.sentinelha.server.replication.wire.IncomingDump;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
-/** What INFO and ROLE tell of a replica about its master. */
+/** Builds a replica's part of INFO replication, and its reply to ROLE. */
 final class ReplicaInfo {
 
   private ReplicaInfo() {}

@@ -5,10 +5,13 @@ import io.sentinelha.resp.config.Setting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The directive {@code replicaof}: whom we follow. At run time the command changes it. */
+/**
+ * The {@code replicaof} directive, which holds the master's address. At run time only the REPLICAOF
+ * command changes it.
+ */
 public final class ReplicaOf extends Setting {
 
-  /** Another server. */
+  /** The address of a master. */
   public record Master(String host, int port) {
 
     boolean sameAs(@Nullable Master other) {
@@ -24,7 +27,7 @@ public final class ReplicaOf extends Setting {
     fixed();
   }
 
-  /** Null if we follow nobody. */
+  /** Null if this server is a master. */
   public @Nullable Master master() {
     return master;
   }
@@ -33,7 +36,7 @@ public final class ReplicaOf extends Setting {
     master = other;
   }
 
-  /** Both may stand in one pair of quotes, as scripts write it on the command line. */
+  /** Also accepts host and port as one quoted argument, as scripts pass them. */
   @Override
   public boolean takes(int words) {
     return words == 1 || words == 2;

@@ -6,9 +6,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * When to try the master again: at once when a link that stood is lost, else a second after the
- * last attempt; later each time after data that cannot be used, or a command that cannot be run,
- * because these cost the master a full sync.
+ * Decides when a replica reconnects to its master: immediately after losing an established link,
+ * otherwise after one second. Unusable data and unexecutable commands back off exponentially,
+ * because each retry costs the master a full sync.
  */
 final class Retries {
 
@@ -19,18 +19,18 @@ final class Retries {
   private static final long LONGEST_WAIT = 60_000;
 
   /**
-   * After a full sync. A master that sends what cannot be run here sooner than this is likely to do
-   * so again, and its snapshots would be for nothing.
+   * An unexecutable command within this time after a full sync is likely to recur, so the backoff
+   * keeps growing.
    */
   private static final long CALM_MILLIS = 600_000;
 
   private final Engine engine;
   private long dueMillis;
 
-  /** Full syncs in a row that could not be used. */
+  /** The number of consecutive unusable syncs. */
   private int failures;
 
-  /** Full syncs in a row that were followed too soon by a command that cannot be run here. */
+  /** The number of consecutive full syncs that were soon followed by an unexecutable command. */
   private int refusals;
 
   private long syncedMillis;
@@ -43,32 +43,28 @@ final class Retries {
     return engine.now() >= dueMillis;
   }
 
-  /** The next attempt is due. */
+  /** Makes the next attempt due immediately. */
   void now() {
     dueMillis = engine.now();
   }
 
-  /** An attempt begins. */
+  /** Records the start of an attempt. */
   void began() {
     dueMillis = engine.now() + SECOND;
   }
 
-  /** A full sync has succeeded. */
+  /** Records a successful full sync. */
   void synced() {
     syncedMillis = engine.now();
   }
 
-  /** What went wrong before does not count any more. */
+  /** Resets the backoff. */
   void reset() {
     failures = 0;
     refusals = 0;
   }
 
-  /**
-   * A link is over, not by our will.
-   *
-   * @return whether the master is to be asked again without a pause
-   */
+  /** Schedules the next attempt after a link failure. Returns true to reconnect immediately. */
   boolean lost(MasterLink link, Loss loss, String master) {
     if (link.isUp() && loss == Loss.BROKEN && engine.now() - link.upMillis() > SECOND) {
       log.info("Reconnecting to MASTER {} after its loss", master);

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the data of a replica stand in the history of its master, and whether the master can be
- * asked to go on from there.
+ * Tracks whether a replica can request a partial resync, and updates the replication ID and backlog
+ * on syncs and role changes.
  */
 final class Standing {
 
@@ -20,10 +20,10 @@ final class Standing {
   private final Engine engine;
   private boolean mayGoOn;
 
-  /** Whether the offset is only about where the data are, as after a torn append-only file. */
+  /** Whether the offset is only an estimate, as after loading a truncated AOF. */
   private boolean isRough;
 
-  /** That the stream is in at this place. */
+  /** The database that the stream has selected at the current offset. */
   private int database;
 
   Standing(OwnParts parts, Engine engine) {
@@ -31,12 +31,12 @@ final class Standing {
     this.engine = engine;
   }
 
-  /** Whether there is anything to go on from. */
+  /** Whether a partial resync may be requested. */
   boolean mayGoOn() {
     return mayGoOn;
   }
 
-  /** The history that a master is asked to go on with; {@code ?} asks for all data. */
+  /** The replication ID to send with PSYNC; {@code ?} requests a full sync. */
   String id() {
     return mayGoOn ? parts.history().id() : "?";
   }
@@ -49,7 +49,7 @@ final class Standing {
     return database;
   }
 
-  /** Data were loaded at the start that belong to this history. */
+  /** Adopts the position of the data loaded at start-up. */
   void restored(StreamPosition position) {
     begin(position.id(), position.offset());
     mayGoOn = position.isExact();
@@ -57,7 +57,7 @@ final class Standing {
     database = Math.min(position.database(), engine.databases().size() - 1);
   }
 
-  /** The data are those of another server now. */
+  /** Adopts a replication ID and offset, with an empty backlog. */
   void begin(String id, long offset) {
     isRough = false;
     parts.stream().free();
@@ -65,7 +65,7 @@ final class Standing {
     parts.stream().create();
   }
 
-  /** What we wrote as a master is our history: whoever goes on from it lets us go on, too. */
+  /** Keeps the replication ID on demotion, so that PSYNC with the new master can be partial. */
   void wasMaster() {
     if (!parts.stream().exists()) {
       parts.stream().create();
@@ -78,11 +78,7 @@ final class Standing {
             + " transfer.");
   }
 
-  /**
-   * The master goes on from here.
-   *
-   * @param id of the history from here on, if it names it
-   */
+  /** Applies a partial resync, under the master's new replication ID if it sent one. */
   void goesOn(@Nullable String id) {
     if (id != null && !id.equalsIgnoreCase(parts.history().id())) {
       parts.history().shift(id);
@@ -95,21 +91,22 @@ final class Standing {
     log.info("Successful partial resynchronization with master.");
   }
 
-  /** The stream flows. */
+  /** The command stream has started. */
   void flows(MasterLink from) {
     mayGoOn = !from.isOld();
   }
 
-  /** The stream has ended. */
+  /** The command stream has ended. */
   void stopped(MasterLink from, boolean usable) {
     database = from.database();
     mayGoOn = mayGoOn && usable;
   }
 
   /**
-   * We are a master from here on; the history goes on under a new id.
+   * Switches to a new replication ID on promotion.
    *
-   * @param isKnown whether our data are what others have at the same place
+   * @param isKnown whether the data matches the offset exactly, so that the old ID remains valid
+   *     for partial resyncs
    */
   void becomesMaster(boolean isKnown) {
     mayGoOn = false;

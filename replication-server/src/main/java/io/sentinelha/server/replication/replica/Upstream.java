@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The master that we follow, if we follow one: when to connect to it, what its data and its stream
- * mean for ours, and what is kept when it is lost.
+ * Manages this server's role and its link to the master: connects and retries, applies full and
+ * partial syncs, and performs promotion, demotion and fencing.
  */
 public final class Upstream implements MasterLinkOwner {
 
@@ -46,22 +46,22 @@ public final class Upstream implements MasterLinkOwner {
   private @Nullable Executor helper;
   private @Nullable MasterLink link;
 
-  /** Of the current link; null unless it began with sync-replicas. */
+  /** The failover protocol state of the current link; null unless it began with sync-replicas. */
   private @Nullable ViewFollower follower;
 
-  /** Whether the master is to be told that it becomes one. */
+  /** Whether a FAILOVER is in progress, so that the handshake must promote the peer. */
   private boolean handsOver;
 
-  /** Whether this process was made a master, and did not begin as one. */
+  /** Whether this process was promoted, as opposed to started as a master. */
   private boolean wasPromoted;
 
-  /** Up to where clients were told that replicas have their writes. */
+  /** Supplies the offset up to which writes were confirmed to clients. */
   private LongSupplier confirmed = () -> 0;
 
   private long lastSecondMillis;
   private long downSinceMillis;
 
-  /** What the master was told last on this link. */
+  /** The offset last acknowledged on this link. */
   private long acknowledged;
 
   /** Whether the last acknowledgement was held back, because the files were not ready. */
@@ -86,7 +86,6 @@ public final class Upstream implements MasterLinkOwner {
     return failover;
   }
 
-  /** Adds its directives, guards and timers. */
   public void register(Registry registry) {
     registry.setting(replicaOf);
     commands.register(registry);
@@ -96,27 +95,27 @@ public final class Upstream implements MasterLinkOwner {
   }
 
   /**
-   * Gives it what it connects with.
+   * Sets how to connect to a master.
    *
-   * @param other a thread that reads and unpacks dumps, and does nothing else
+   * @param other a thread dedicated to loading the master's RDB
    */
   public void connectBy(Dialer means, Executor other) {
     connector.use(means);
     helper = other;
   }
 
-  /** Gives it what it must not lose when it is a master no longer. */
+  /** Sets the source of the confirmed offset, which a demoted master must not lose. */
   public void confirmsBy(LongSupplier offset) {
     confirmed = offset;
   }
 
-  /** The end of the server. */
+  /** Closes all links at shutdown. */
   public void close() {
     connector.use(null);
     drop();
   }
 
-  /** A replica names its member id in the handshake only with sync-replicas. */
+  /** Reconnects after sync-replicas is toggled, because only then is the member ID sent. */
   private void relink() {
     boolean isOn = parts.settings().syncReplicas.value() > 0;
     if (isOn ? follower == null && isLinkUp() : follower != null) {
@@ -124,7 +123,7 @@ public final class Upstream implements MasterLinkOwner {
     }
   }
 
-  /** Tries the master now instead of at the next retry. */
+  /** Reconnects now instead of at the next retry. */
   void reconnect() {
     drop();
     retries.reset();
@@ -136,7 +135,7 @@ public final class Upstream implements MasterLinkOwner {
     fencing.start(engine.isReplica());
   }
 
-  // --- What others ask ---
+  // --- State ---
 
   boolean isReplica() {
     return engine.isReplica();
@@ -146,7 +145,7 @@ public final class Upstream implements MasterLinkOwner {
     return wasPromoted;
   }
 
-  /** Whether the stream of the master arrives. */
+  /** Whether the master's command stream is being received. */
   public boolean isLinkUp() {
     MasterLink current = link;
     return current != null && current.isUp();
@@ -160,7 +159,7 @@ public final class Upstream implements MasterLinkOwner {
     return replicaOf.master();
   }
 
-  /** When the stream of the master ended; 0 if it flows, or never did. */
+  /** When the link went down; 0 if it is up or has never been up. */
   long downSinceMillis() {
     return downSinceMillis;
   }
@@ -185,28 +184,27 @@ public final class Upstream implements MasterLinkOwner {
     return missedCommand;
   }
 
-  /** Whether our data are what others have at the same place of the history. */
+  /** Whether the data is exactly that of the replication ID and offset. */
   public boolean isExact() {
     return !standing.isRough() && !missedCommand.isHalfDone();
   }
 
-  /** The database that the stream of the master is in; for dumps. */
+  /** The database that the master's stream has selected, for RDB files and the AOF. */
   public int database() {
     MasterLink current = isLinkUp() ? link : fetch.link();
     return current != null && current.isUp() ? current.database() : standing.database();
   }
 
-  /** Data were loaded at the start that belong to this history. */
+  /** Adopts the position of the data loaded at start-up. */
   public void restored(StreamPosition position) {
     standing.restored(position);
   }
 
-  /** REPLICAOF, SLAVEOF. */
   public void replicaOf(Call call) {
     commands.replicaOf(call);
   }
 
-  /** The master asks how far we are. */
+  /** Sends REPLCONF ACK if the link is up. */
   public void acknowledge() {
     MasterLink current = link;
     if (current != null && current.isUp()) {
@@ -214,12 +212,12 @@ public final class Upstream implements MasterLinkOwner {
     }
   }
 
-  /** The lines of INFO between role and connected_slaves, of a replica. */
+  /** Writes a replica's INFO fields between role and connected_slaves. */
   public void info(BiConsumer<String, Object> line) {
     ReplicaInfo.write(engine, this, parts, line);
   }
 
-  /** The answer to ROLE, of a replica. */
+  /** Writes a replica's reply to ROLE. */
   public void role(Call call) {
     ReplicaInfo.role(this, parts, call);
   }
@@ -227,9 +225,9 @@ public final class Upstream implements MasterLinkOwner {
   // --- Roles ---
 
   /**
-   * Follows another server from here on. Our data stay until others have come.
+   * Becomes a replica of the given master and lifts any fence. The data stays until a sync.
    *
-   * @param byHand whether the order overrules a refusal; that of a supervisor never does
+   * @param byHand whether an operator sent the command; only an operator overrides a refusal
    */
   void follow(Master master, boolean byHand) {
     becomeReplicaOf(master, byHand);
@@ -267,7 +265,7 @@ public final class Upstream implements MasterLinkOwner {
     connectSoon();
   }
 
-  /** We are a master from here on; the history goes on under a new id. */
+  /** Makes this replica a master, under a new replication ID. */
   public void promote() {
     if (!engine.isReplica()) {
       return;
@@ -283,28 +281,29 @@ public final class Upstream implements MasterLinkOwner {
     standing.becomesMaster(isExact());
     missedCommand.forget();
     if (parts.settings().syncReplicas.value() > 0 && !parts.stream().exists()) {
-      parts.stream().create(); // What is not counted cannot be acknowledged.
+      parts.stream().create(); // Offsets advance only while there is a backlog.
     }
     parts.replicas().disconnectAll();
-    parts.replicas().startCountingTime(); // Or the backlog goes before the others come for it.
+    // Otherwise the backlog could expire before replicas connect.
+    parts.replicas().startCountingTime();
     parts.own().selectAgain();
     engine.replica(false);
   }
 
-  /** We follow another server, which shall become the master now: PSYNC ... FAILOVER. */
+  /** Becomes a replica of the target, and promotes it with PSYNC FAILOVER. */
   void failOverTo(String host, int port) {
     follow(new Master(host, port), false);
     handsOver = true;
   }
 
   /**
-   * Follows nobody until told whom, and has that on disk before it returns.
+   * Fences this replica durably and disconnects from the master.
    *
-   * @throws IOException if it cannot be written; nothing is changed then
+   * @throws IOException if the fence cannot be written; the state is then unchanged
    */
   void fence(long epoch) throws IOException {
     fencing.raise(epoch);
-    dropMaster(); // A fetch goes on: it may take longer than one leader waits.
+    dropMaster(); // Keep a running fetch: it may outlast one leader's attempt.
     log.warn(
         "fenced in epoch {} at offset {}: the master is not followed any more; REPLICAOF says whom"
             + " to follow",
@@ -313,9 +312,9 @@ public final class Upstream implements MasterLinkOwner {
   }
 
   /**
-   * We are a master, and become a replica that is fenced at once.
+   * Turns this master into a fenced replica.
    *
-   * @throws IOException if the fence cannot be written; nothing is changed then
+   * @throws IOException if the fence cannot be written; the state is then unchanged
    */
   void demote(long epoch, Master master) throws IOException {
     fencing.raise(epoch);
@@ -323,7 +322,7 @@ public final class Upstream implements MasterLinkOwner {
     log.warn("demoted and fenced in epoch {} at offset {}", epoch, parts.history().offset());
   }
 
-  /** Goes on with the master that was followed before the fence. */
+  /** Lifts the fence and reconnects to the configured master. */
   void unfence() {
     fencing.lift();
     reconnect();
@@ -343,7 +342,7 @@ public final class Upstream implements MasterLinkOwner {
     }
   }
 
-  // --- Time ---
+  // --- Timers ---
 
   private void cron() {
     if (!engine.isReplica() || engine.keys().isLoading()) {
@@ -392,7 +391,7 @@ public final class Upstream implements MasterLinkOwner {
     log.info("MASTER <-> REPLICA sync started");
   }
 
-  // --- What comes of the link ---
+  // --- Link callbacks ---
 
   @Override
   public void introduce(Handshake handshake) {
@@ -409,7 +408,8 @@ public final class Upstream implements MasterLinkOwner {
       lostWrites.tell(handshake, standing, parts.history());
     }
     if (fencing.isUp()) {
-      handshake.askForNothing(); // A master that came back with less must hear of it all the same.
+      // A fenced replica takes no data, but a master that lost writes must still learn of it.
+      handshake.askForNothing();
     }
   }
 
@@ -467,7 +467,7 @@ public final class Upstream implements MasterLinkOwner {
     return standing.database();
   }
 
-  /** Where replies rest on it, only what would be here again after a kill. */
+  /** With sync-replicas, acknowledges only what would survive a kill of this process. */
   @Override
   public long acknowledgeable() {
     ViewFollower views = follower;

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The failover protocol on one link to a master: whether this replica may take that master's data,
- * and from when on its acknowledgements count.
+ * The replica's side of the lossless protocol on one link: decides whether it may replicate from
+ * that master, and stores the master's view before acknowledging.
  */
 public final class ViewFollower {
 
@@ -31,7 +31,7 @@ public final class ViewFollower {
     this.participant = participant;
   }
 
-  /** Judges the master's reply to {@link #OPTION}; returns null if the handshake may go on. */
+  /** Checks the master's reply to {@link #OPTION}. Returns null if the handshake may continue. */
   Handshake.@Nullable Objection judge(String reply) {
     String[] words = reply.split(" ", -1);
     boolean leads =
@@ -52,14 +52,14 @@ public final class ViewFollower {
         : new Handshake.Objection(Loss.OUTDATED, "it is not a master of this lossless group");
   }
 
-  /** The same for the target of a FAILOVER, which leads no term yet but must be able to. */
+  /** Checks the reply of a FAILOVER target, which leads no term yet but must be managed. */
   Handshake.@Nullable Objection judgeSuccessor(String reply) {
     return !participant.isManaged() || reply.startsWith("-" + NOT_LEADING)
         ? null
         : new Handshake.Objection(Loss.REJECTED, "it is not a replica of this lossless group");
   }
 
-  /** The stream carries an announcement; returns false if it is none of this protocol. */
+  /** Handles an announcement in the stream. Returns false if it is not part of this protocol. */
   boolean announced(String word) {
     if (participant.position().offset() < linkedAt) {
       return participant.isManaged();

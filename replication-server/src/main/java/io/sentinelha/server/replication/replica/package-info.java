@@ -1,4 +1,4 @@
-/** Follows a master, and changes roles. */
+/** The replica's side of replication: the link to the master, role changes and fencing. */
 @NullMarked
 package io.sentinelha.server.replication.replica;
 

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which history the data belong to, and how far it has come. Two servers with the same id and the
- * same offset have the same data. After a change of masters the history before goes on under
- * another id: who asks for it by the old one is served up to where it ended.
+ * This server's replication ID and offset. Two servers with the same ID and offset have the same
+ * data. After a promotion, the previous ID stays valid for partial resyncs up to the offset at
+ * which it ended.
  */
 public final class History {
 
-  /** In the place of an id: there is none. */
+  /** The ID that stands for "none". */
   static final String NONE = "0".repeat(40);
 
   private String id;
@@ -23,27 +23,26 @@ public final class History {
     this.id = id;
   }
 
-  /** Runs this before the data get another id. */
+  /** Adds a listener that runs before the ID changes. */
   public void beforeChange(Runnable listener) {
     beforeChange.add(listener);
   }
 
-  /** 40 hex digits. */
   public String id() {
     return id;
   }
 
-  /** Of the history that this one goes on from; {@link #NONE} if there is none. */
+  /** The previous ID ({@code master_replid2}), or {@link #NONE}. */
   public String previousId() {
     return previousId;
   }
 
-  /** The first byte that the history before does not have any more; -1 if there is none. */
+  /** The first offset that does not belong to the previous ID, or -1. */
   public long secondOffset() {
     return secondOffset;
   }
 
-  /** Bytes of the stream so far: those before the first write are none. */
+  /** The number of bytes in the replication stream so far. */
   public long offset() {
     return offset;
   }
@@ -52,7 +51,7 @@ public final class History {
     offset += bytes;
   }
 
-  /** Goes on under another id, and remembers this one. */
+  /** Switches to a new ID, and keeps the current one as the previous ID. */
   public void shift(String newId) {
     beforeChange.forEach(Runnable::run);
     previousId = id;
@@ -60,14 +59,14 @@ public final class History {
     id = newId;
   }
 
-  /** Another history begins: nobody who knows this one can go on. The offset stays. */
+  /** Switches to a new ID and forgets the old ones, which forces full syncs. Keeps the offset. */
   public void renew(String newId) {
     beforeChange.forEach(Runnable::run);
     id = newId;
     forgetPrevious();
   }
 
-  /** The data are those of another server now. */
+  /** Adopts the ID and offset of other data, as after a full sync. */
   public void adopt(String newId, long newOffset) {
     beforeChange.forEach(Runnable::run);
     id = newId;
@@ -75,7 +74,7 @@ public final class History {
     forgetPrevious();
   }
 
-  /** Goes on from a history that was saved, under our own id. */
+  /** Makes a position loaded from disk the previous ID. */
   public void goOnFrom(String savedId, long savedOffset) {
     previousId = savedId;
     secondOffset = savedOffset + 1;
@@ -86,13 +85,13 @@ public final class History {
     secondOffset = -1;
   }
 
-  /** Whether we have all of this history up to an offset. */
+  /** Whether this server has the stream of the given ID up to an offset. */
   public boolean has(String askedId, long upTo) {
     return (askedId.equalsIgnoreCase(id) && upTo <= offset)
         || (askedId.equalsIgnoreCase(previousId) && upTo < secondOffset);
   }
 
-  /** Whether a server with this id and everything before this byte has our data of then. */
+  /** Whether a replica with this ID, which needs offset {@code from} next, has not diverged. */
   public boolean covers(String askedId, long from) {
     return askedId.equalsIgnoreCase(id)
         || (askedId.equalsIgnoreCase(previousId) && from <= secondOffset);

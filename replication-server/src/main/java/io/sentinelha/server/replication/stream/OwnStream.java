@@ -10,8 +10,8 @@ import io.sentinelha.server.keyspace.Propagation;
 import java.util.List;
 
 /**
- * What we put into the stream ourselves, as a master: our writes, and what keeps replicas awake. A
- * replica puts in nothing of its own: it passes on what its master sends, byte for byte.
+ * Writes a master's own commands into the replication stream: client writes, PING and GETACK. A
+ * replica does not use it, because it forwards its master's stream unchanged.
  */
 public final class OwnStream implements Propagation {
 
@@ -54,12 +54,12 @@ public final class OwnStream implements Propagation {
     }
   }
 
-  /** Says the database again before the next command: somebody begins to read here. */
+  /** Forces a SELECT before the next command, because a replica starts reading here. */
   public void selectAgain() {
     database = NO_DATABASE;
   }
 
-  /** The database that the stream is in, for whoever goes on with it. */
+  /** The database that the stream has selected. */
   public int database() {
     return database;
   }
@@ -68,13 +68,13 @@ public final class OwnStream implements Propagation {
     stream.append(PING, 0, PING.length);
   }
 
-  /** Asks all replicas how far they are. */
+  /** Appends REPLCONF GETACK. */
   public void askForAcks() {
     stream.append(GETACK, 0, GETACK.length);
   }
 
   /**
-   * The same with a word for replicas of our kind, where Redis expects a star and reads nothing.
+   * Appends REPLCONF GETACK with an announcement in place of the {@code *}, which Redis ignores.
    */
   public void askForAcks(String word) {
     Encoder command = new Encoder();

@@ -7,7 +7,7 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.Registry;
 import java.util.List;
 
-/** The directives about replication. */
+/** The replication configuration directives. */
 public final class ReplicationSettings {
 
   private static final long MOST = Integer.MAX_VALUE;
@@ -17,7 +17,7 @@ public final class ReplicationSettings {
   public final LongSetting backlogSize =
       LongSetting.memory("repl-backlog-size", 1 << 20, 1, Long.MAX_VALUE);
 
-  /** Seconds; 0 = for ever. */
+  /** In seconds; 0 keeps the backlog forever. */
   public final LongSetting backlogTtl = LongSetting.of("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE);
 
   public final LongSetting pingPeriod = LongSetting.of("repl-ping-replica-period", 10, 1, MOST);
@@ -29,13 +29,13 @@ public final class ReplicationSettings {
   public final LongSetting maxLag = LongSetting.of("min-replicas-max-lag", 10, 0, MOST);
   public final LongSetting shutdownTimeout = LongSetting.of("shutdown-timeout", 10, 0, MOST);
 
-  /** Whether a master has its supervisors make another one before it ends. */
+  /** Whether a master asks its supervisors to promote a replica before it shuts down. */
   public final BoolSetting handsOver = new BoolSetting("hand-over-on-shutdown", true);
 
-  /** Replicas that must have a write before its reply leaves; 0 = none. */
+  /** How many replicas must acknowledge a write before the client gets the reply; 0 = none. */
   public final LongSetting syncReplicas = LongSetting.of("sync-replicas", 0, 0, MOST);
 
-  /** Milliseconds after which such a reply is an error. */
+  /** Milliseconds after which a held reply becomes an UNCONFIRMED error. */
   public final LongSetting syncTimeout = LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST);
 
   /** Seconds after which an absent replica leaves the replica set; 0 = never. */
@@ -46,7 +46,7 @@ public final class ReplicationSettings {
 
   // --- On both sides ---
 
-  /** Seconds without a sign of life. */
+  /** Seconds of silence after which a link is closed. */
   public final LongSetting timeout = LongSetting.of("repl-timeout", 60, 1, MOST);
 
   // --- As a replica ---
@@ -64,10 +64,10 @@ public final class ReplicationSettings {
   public final BoolSetting serveStale = new BoolSetting("replica-serve-stale-data", true);
   final BoolSetting ignoreDiskErrors = new BoolSetting("replica-ignore-disk-write-errors", false);
 
-  /** Whether data are kept rather than replaced by nothing. */
+  /** Whether a replica with data refuses a full sync from an empty master. */
   public final BoolSetting refuseEmptyMaster = new BoolSetting("replica-refuse-empty-master", true);
 
-  /** Whether the dump of a master does not stay on disk where nothing else does. */
+  /** Whether to delete the RDB file of a full sync if persistence is disabled. */
   public final BoolSetting deleteSynced = new BoolSetting("rdb-del-sync-files", false);
 
   public final BoolSetting tls = new BoolSetting("tls-replication", false);
@@ -118,7 +118,7 @@ public final class ReplicationSettings {
             deleteSynced,
             tls);
     all.forEach(registry::setting);
-    // They concern how Redis is built; here data are replaced at once, and sockets never delay.
+    // Accepted for compatibility: here a flush is always immediate, and TCP_NODELAY is always on.
     registry.setting(new BoolSetting("replica-lazy-flush", false).alias("slave-lazy-flush"));
     registry.setting(new BoolSetting("repl-disable-tcp-nodelay", false));
     registry.setting(

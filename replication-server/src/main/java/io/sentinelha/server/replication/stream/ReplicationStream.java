@@ -3,11 +3,11 @@ package io.sentinelha.server.replication.stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream of replication and its backlog: one chain of blocks that are only ever appended to.
- * Every replica has a {@link Cursor} in it. What nobody needs goes at the front, a block at a time,
- * so that the backlog holds what it is to hold, and more while a replica lags.
+ * The replication backlog and the replicas' output buffer, as one shared chain of append-only
+ * blocks. Each replica has a {@link Cursor} in it. Old blocks are dropped once they exceed the
+ * backlog size and no cursor needs them.
  *
- * <p>The first byte of the stream is number 1, as in Redis.
+ * <p>As in Redis, the first byte of the stream has offset 1.
  *
  * @see History#offset()
  */
@@ -16,7 +16,7 @@ public final class ReplicationStream {
   private static final int SMALLEST_BLOCK = 16 << 10;
   private static final int LARGEST_BLOCK = 1 << 20;
 
-  /** Blocks that are kept for what comes: one goes about as often as one comes. */
+  /** How many dropped blocks to keep for reuse. */
   private static final int MOST_SPARES = 4;
 
   private final History history;
@@ -24,12 +24,12 @@ public final class ReplicationStream {
   private @Nullable Block first;
   private @Nullable Block last;
 
-  /** Dropped and to be used again; linked like those in use. */
+  /** A linked list of dropped blocks for reuse. */
   private @Nullable Block spare;
 
   private int spares;
 
-  /** Bytes in all blocks. */
+  /** The total bytes in all blocks. */
   private long length;
 
   private long cursors;
@@ -37,7 +37,7 @@ public final class ReplicationStream {
   private static final class Block {
     private final byte[] bytes;
 
-    /** Number of its first byte. */
+    /** The offset of the block's first byte. */
     private long start;
 
     private int length;
@@ -50,7 +50,7 @@ public final class ReplicationStream {
     }
   }
 
-  /** Takes bytes of the stream. They do not change any more, but the array is not the taker's. */
+  /** Receives bytes of the stream. It must not modify or keep the array. */
   @FunctionalInterface
   public interface Taker {
     public void take(byte[] bytes, int from, int length);
@@ -61,12 +61,12 @@ public final class ReplicationStream {
     this.settings = settings;
   }
 
-  /** Whether the stream is kept. */
+  /** Whether the backlog is allocated. */
   public boolean exists() {
     return last != null;
   }
 
-  /** Begins to keep the stream, from the next byte on. What was kept is forgotten. */
+  /** Starts an empty backlog at the next offset. */
   public void create() {
     Block block = new Block(blockSize(), history.offset() + 1);
     first = block;
@@ -74,7 +74,7 @@ public final class ReplicationStream {
     length = 0;
   }
 
-  /** Keeps it no longer. Cursors must have been closed. */
+  /** Frees the backlog. All cursors must be closed. */
   public void free() {
     first = null;
     last = null;
@@ -83,18 +83,17 @@ public final class ReplicationStream {
     spares = 0;
   }
 
-  /** Number of the first byte that is there; 0 if the stream is not kept. */
+  /** The offset of the oldest retained byte, or 0 if there is no backlog. */
   public long firstByte() {
     Block block = first;
     return block == null ? 0 : block.start;
   }
 
-  /** Bytes that are there. */
   public long length() {
     return length;
   }
 
-  /** Whether the stream can be gone on with from this byte; the one after the last counts. */
+  /** Whether the stream can be resumed at this offset, which may be just past its end. */
   public boolean has(long from) {
     return exists() && from >= firstByte() && from <= firstByte() + length;
   }
@@ -129,7 +128,7 @@ public final class ReplicationStream {
     }
   }
 
-  /** Adds bytes, and moves the offset of the history. Without a stream nothing is counted. */
+  /** Appends bytes and advances the offset. Does nothing if there is no backlog. */
   public void append(byte[] bytes, int from, int count) {
     Block to = last;
     if (to == null) {
@@ -159,7 +158,7 @@ public final class ReplicationStream {
     }
   }
 
-  /** Drops blocks at the front that are too much for the backlog and that nobody needs. */
+  /** Drops the oldest blocks that exceed the backlog size and that no cursor needs. */
   public void trim() {
     long wanted = settings.backlogSize.value();
     Block block = first;
@@ -175,7 +174,7 @@ public final class ReplicationStream {
     }
   }
 
-  /** The bytes that are there get other numbers: the history before them was longer. */
+  /** Shifts all offsets forward, once the offset of the loaded data is known. */
   public void rebase(long by) {
     for (Block block = first; block != null; block = block.next) {
       block.start += by;
@@ -183,7 +182,7 @@ public final class ReplicationStream {
     history.advance(by);
   }
 
-  /** A cursor before this byte, which {@link #has} must have been true for. */
+  /** Opens a cursor at an offset for which {@link #has} is true. */
   public Cursor cursor(long from) {
     Block block = first;
     while (block != null && from > block.start + block.length) {
@@ -195,12 +194,12 @@ public final class ReplicationStream {
     return new Cursor(block, (int) (from - block.start));
   }
 
-  /** A cursor before the next byte. */
+  /** Opens a cursor at the end of the stream. */
   public Cursor cursorAtEnd() {
     return cursor(firstByte() + length);
   }
 
-  /** A cursor at the place of another one, which still pins it. */
+  /** Opens a cursor at the position of another open cursor. */
   public Cursor cursorAt(Cursor other) {
     Block block = other.block;
     if (block == null) {
@@ -209,12 +208,11 @@ public final class ReplicationStream {
     return new Cursor(block, other.at);
   }
 
-  /** How many there are. */
   long cursors() {
     return cursors;
   }
 
-  /** A place in the stream. What is behind it stays until it is closed. */
+  /** A read position. The stream from there on is retained until the cursor is closed. */
   public final class Cursor {
     private @Nullable Block block;
     private int at;
@@ -226,18 +224,18 @@ public final class ReplicationStream {
       cursors++;
     }
 
-    /** The number of the next byte. */
+    /** The offset of the next byte. */
     public long next() {
       Block here = block;
       return here == null ? 0 : here.start + at;
     }
 
-    /** Bytes between here and the end. */
+    /** The number of unread bytes. */
     public long pending() {
       return block == null ? 0 : firstByte() + length - next();
     }
 
-    /** Hands over the next bytes, at most so many; returns how many there were. */
+    /** Passes up to {@code most} bytes to the consumer, and returns their number. */
     public int take(int most, Taker taker) {
       Block here = block;
       if (here == null) {

@@ -1,4 +1,4 @@
-/** What both roles share: ids and offsets, the backlog, the settings. */
+/** State that both roles share: replication IDs, offsets, the backlog and the settings. */
 @NullMarked
 package io.sentinelha.server.replication.stream;
 

@@ -23,9 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds this server's {@link ServerState}, and writes each new one to disk before it takes effect.
- * A server is <em>managed</em> from its first promise or view on. Until then {@link Ranking} keeps
- * its rank, and any replica confirms its writes.
+ * This server's participant in the lossless failover protocol: holds its {@link ServerState}, and
+ * writes each new state to disk before it takes effect. A server is <em>managed</em> from its first
+ * promise or view on. Until then {@link Ranking} keeps its rank, and any replica confirms its
+ * writes.
  */
 public final class Participant {
 
@@ -74,7 +75,7 @@ public final class Participant {
     return new Position(history.id(), history.offset());
   }
 
-  /** Reads the file, before the data are loaded. */
+  /** Reads {@code replication.view}, before the data is loaded. */
   public void open() {
     ViewFile.read(persistence.folder())
         .ifPresent(
@@ -87,7 +88,7 @@ public final class Participant {
     }
   }
 
-  /** The data have been loaded; null if they name no position. */
+  /** Applies a restart once the data is loaded. The position is null if the files record none. */
   public void restarted(@Nullable StreamPosition loaded) {
     if (!isManaged()) {
       return;
@@ -106,7 +107,7 @@ public final class Participant {
     }
   }
 
-  /** The state in which a promise is judged: a first one builds on the rank and fence so far. */
+  /** The state against which a promise is checked. A first promise builds on the rank and fence. */
   public ServerState beforePromise(long fencedIn) {
     if (isManaged()) {
       return state;
@@ -118,7 +119,7 @@ public final class Participant {
     return new ServerState(state.id(), floor, Optional.empty(), rank, growsIn, witness, false);
   }
 
-  /** Writes a state to disk and takes it. Returns false, with nothing changed, if that fails. */
+  /** Writes a state to disk and adopts it. Returns false, with nothing changed, if that fails. */
   public boolean save(ServerState next) {
     // An append-only file that was just turned on counts when its first rewrite has finished.
     boolean notYet = isVolatile() && !persistence.catchUp(history.offset());
@@ -150,7 +151,7 @@ public final class Participant {
     return true;
   }
 
-  /** For a state that claims less than the one before: it holds even if it cannot be saved. */
+  /** Adopts a state even if it cannot be saved, which is safe if it claims less than before. */
   private void adopt(ServerState next) {
     isSaved = save(next);
     state = next;
@@ -193,7 +194,7 @@ public final class Participant {
     state = state.stepDown();
   }
 
-  /** An operator takes this server out of its group. To the group, that is a lost disk. */
+  /** Takes this server out of its group on an operator's request, as if it had lost its disk. */
   public void leave() {
     if (isManaged()) {
       log.warn("This server leaves its lossless group, and forgets its promise and its rank");

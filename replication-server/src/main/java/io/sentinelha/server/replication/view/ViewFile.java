@@ -17,7 +17,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The content of {@code replication.view}.
+ * The content of {@code replication.view}, which stores this server's state in the lossless
+ * failover protocol.
  *
  * @param durability what the data files survive, as {@link Persistence#durability} named it while
  *     the server acknowledged writes

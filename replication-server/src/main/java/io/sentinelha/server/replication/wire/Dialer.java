@@ -1,36 +1,31 @@
 package io.sentinelha.server.replication.wire;
 
-/** Connects to other servers. */
+/** Opens a replica's connection to another server. */
 @FunctionalInterface
 public interface Dialer {
 
   /**
-   * Where to, and how.
+   * The destination and options of a connection.
    *
-   * @param host name or address
    * @param source the IP address to connect from; empty for the system's choice
-   * @param isUrgent whether a machine that was silent must be found within two seconds of its
-   *     return, sooner than TCP would try again
+   * @param isUrgent whether to use short TCP timeouts, so that an unreachable host is reached
+   *     within two seconds of its return
    */
   record Route(String host, int port, boolean tls, String source, boolean isUrgent) {}
 
-  /** Is told what comes of a connection, on the engine's thread, never from within a call of it. */
+  /** Receives connection events on the engine's thread, never during a call to the connection. */
   interface Receiver {
 
-    /** It stands, and what is written arrives. */
+    /** The connection is established. */
     void connected();
 
-    /** Bytes that have arrived; the array is good until this returns. */
+    /** Bytes have arrived. The array is valid only during the call. */
     void received(byte[] bytes, int from, int to);
 
-    /**
-     * It is over, or never came to be.
-     *
-     * @param reason for the log
-     */
+    /** The connection has closed or could not be established. The reason is for the log. */
     void closed(String reason);
   }
 
-  /** Begins to connect. */
+  /** Starts connecting. */
   MasterWire dial(Route route, Receiver receiver);
 }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dump that a master sends in front of its stream: so many bytes as were announced, or up to a
- * mark that was announced. Says where it ends, and passes it on.
+ * Finds the end of the RDB that a master sends before its command stream, by the announced length
+ * or EOF mark, and forwards the RDB bytes to a {@link Pipe}.
  */
 public final class IncomingDump {
 
@@ -16,17 +16,17 @@ public final class IncomingDump {
 
   private final Pipe pipe;
 
-  /** Null if the length is known. */
+  /** The EOF mark, or null if the length is known. */
   private final byte @Nullable [] mark;
 
-  /** For each byte how far the mark can be moved on when that byte stands under its end. */
+  /** The Boyer-Moore-Horspool shift table for the mark. */
   private final int[] shifts;
 
   private final long size;
   private long read;
   private boolean complete;
 
-  /** The last bytes, which may be the beginning of the mark. */
+  /** The last bytes received, which are held back because they may start the mark. */
   private byte[] tail = {};
 
   private IncomingDump(byte @Nullable [] mark, long size) {
@@ -37,7 +37,7 @@ public final class IncomingDump {
     endIfComplete();
   }
 
-  /** By the line that announces it; null if it does not. */
+  /** Parses the header, {@code $length} or {@code $EOF:mark}. Returns null if it is neither. */
   public static @Nullable IncomingDump announced(String line) {
     if (line.startsWith(MARK_PREFIX)) {
       byte[] mark = line.substring(MARK_PREFIX.length()).getBytes(ISO_8859_1);
@@ -58,12 +58,12 @@ public final class IncomingDump {
     return all;
   }
 
-  /** What it is passed on through. */
+  /** The pipe from which the loader reads. */
   public Pipe pipe() {
     return pipe;
   }
 
-  /** Bytes of it; {@link Long#MAX_VALUE} if that is not known. */
+  /** The announced size, or {@link Long#MAX_VALUE} if unknown. */
   public long size() {
     return size;
   }
@@ -80,7 +80,7 @@ public final class IncomingDump {
     return complete;
   }
 
-  /** Takes what belongs to it; returns where the rest begins. */
+  /** Consumes received bytes. Returns the index of the first byte that is not part of the RDB. */
   public int take(byte[] bytes, int from, int to) {
     byte[] sought = mark;
     return sought == null ? takeCounted(bytes, from, to) : takeMarked(sought, bytes, from, to);
@@ -102,7 +102,7 @@ public final class IncomingDump {
   }
 
   private int takeMarked(byte[] sought, byte[] bytes, int from, int to) {
-    // Across the border of what came before, then in what has come.
+    // Search across the boundary with the previous input first, then in the new input.
     byte[] seam = seam(bytes, from, Math.min(to, from + MARK_LENGTH - 1));
     int place = find(sought, seam, 0, seam.length);
     if (place >= 0) {
@@ -121,7 +121,7 @@ public final class IncomingDump {
       pipe.put(tail, 0, tail.length);
       pipe.put(bytes, from, sure - from);
       tail = Arrays.copyOfRange(bytes, sure, to);
-    } else { // All of it is in the seam.
+    } else { // The whole input fits in the seam.
       int known = Math.max(0, seam.length - (MARK_LENGTH - 1));
       pipe.put(seam, 0, known);
       tail = Arrays.copyOfRange(seam, known, seam.length);
@@ -142,7 +142,7 @@ public final class IncomingDump {
     return to;
   }
 
-  /** Where the mark begins; -1 if it is not there. */
+  /** The index of the mark, or -1. */
   private int find(byte[] sought, byte[] bytes, int from, int to) {
     int at = from;
     while (at + MARK_LENGTH <= to) {

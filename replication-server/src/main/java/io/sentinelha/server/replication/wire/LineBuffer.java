@@ -2,7 +2,7 @@ package io.sentinelha.server.replication.wire;
 
 import org.jspecify.annotations.Nullable;
 
-/** The line that is arriving. */
+/** Assembles one protocol line from the bytes that a master sends. */
 public final class LineBuffer {
 
   private static final int LONGEST = 4096;
@@ -13,7 +13,7 @@ public final class LineBuffer {
 
   public LineBuffer() {}
 
-  /** Takes bytes up to the end of the line; returns where the rest begins. */
+  /** Consumes bytes up to the end of the line. Returns the index of the first unconsumed byte. */
   public int take(byte[] bytes, int from, int to, long nowMillis) {
     complete = null;
     int at = from;
@@ -34,7 +34,7 @@ public final class LineBuffer {
     return at;
   }
 
-  /** The line that the last bytes completed, without its end; null if they did not. */
+  /** The line that the last call completed, without its terminator, or null. */
   public @Nullable String complete() {
     return complete;
   }
@@ -43,7 +43,7 @@ public final class LineBuffer {
     return line.length() > LONGEST;
   }
 
-  /** For how long a line has begun and not ended; 0 if none has begun. */
+  /** How long the current line has been incomplete, or 0 if none has started. */
   public long age(long nowMillis) {
     return line.length() == 0 ? 0 : nowMillis - sinceMillis;
   }

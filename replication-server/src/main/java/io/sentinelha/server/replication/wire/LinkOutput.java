@@ -6,7 +6,7 @@ import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Encoder;
 import org.jspecify.annotations.Nullable;
 
-/** What we send to a master. */
+/** Encodes and sends a replica's commands to its master. */
 public final class LinkOutput {
 
   private final Encoder encoder = new Encoder();
@@ -14,7 +14,7 @@ public final class LinkOutput {
 
   public LinkOutput() {}
 
-  /** From here on there is somebody to send to. */
+  /** Sets the connection. Output before that is dropped. */
   public void to(MasterWire connection) {
     wire = connection;
   }
@@ -29,7 +29,6 @@ public final class LinkOutput {
     write(encoder.array(), encoder.length());
   }
 
-  /** Sends a text as it is. */
   public void raw(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
     write(bytes, bytes.length);

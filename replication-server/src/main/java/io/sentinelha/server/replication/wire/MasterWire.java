@@ -2,9 +2,9 @@ package io.sentinelha.server.replication.wire;
 
 import io.sentinelha.resp.server.loop.Transport;
 
-/** The connection to a master. What is written leaves at once. */
+/** The connection from a replica to its master. Writes are flushed immediately. */
 public interface MasterWire extends Transport {
 
-  /** Whether bytes that arrive are passed on, or left where they are. A few may come after all. */
+  /** Suspends or resumes reading. Some bytes may still arrive after it is suspended. */
   void reading(boolean on);
 }

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes on their way from the engine's thread, which never waits, to a helper, which reads them as
- * a stream. Whoever fills it stops while it {@link #isFull}.
+ * Carries RDB bytes from the engine's thread, which never blocks, to the loader thread, which reads
+ * them as a stream. The producer must pause while {@link #isFull} is true.
  */
 public final class Pipe extends InputStream {
 
@@ -20,10 +20,10 @@ public final class Pipe extends InputStream {
   private static final long FEW_BYTES = 1 << 20;
   private static final int PART = 64 << 10;
 
-  /** A part takes memory of its own, and a master may send bytes one by one. */
+  /** Each buffer has its own overhead, and a master may send one byte at a time. */
   private static final int MOST_PARTS = 4096;
 
-  /** Parts that are read and wait to be filled again. */
+  /** How many consumed buffers to keep for reuse. */
   private static final int MOST_FREE = (int) (MOST_BYTES / PART);
 
   private final BlockingQueue<ByteBuffer> queue = new LinkedBlockingQueue<>();
@@ -31,7 +31,7 @@ public final class Pipe extends InputStream {
   private final AtomicLong pending = new AtomicLong();
   private volatile @Nullable String failure;
 
-  /** Empty before the first part, and at the end. */
+  /** Empty before the first buffer and at the end of the stream. */
   private ByteBuffer current = ByteBuffer.allocate(0);
 
   private boolean ended;
@@ -40,7 +40,7 @@ public final class Pipe extends InputStream {
 
   // --- The engine's thread ---
 
-  /** Adds a copy of a part of an array. */
+  /** Queues a copy of the bytes. */
   void put(byte[] bytes, int from, int count) {
     int at = from;
     int left = count;
@@ -55,7 +55,7 @@ public final class Pipe extends InputStream {
     }
   }
 
-  /** Small ones are made anew: they must not take the memory of large ones. */
+  /** Small writes get their own buffer, so that they do not occupy a full-size one. */
   private ByteBuffer part(int size) {
     ByteBuffer used = size > PART / 8 ? free.poll() : null;
     if (used == null) {
@@ -64,28 +64,28 @@ public final class Pipe extends InputStream {
     return used.clear();
   }
 
-  /** There will be no more. */
+  /** Signals the end of the stream. */
   void end() {
     queue.add(ByteBuffer.allocate(0));
   }
 
-  /** There will be no more, and something is missing: the reader fails. */
+  /** Ends the stream with an error, which the reader gets as an exception. */
   public void fail(String reason) {
     failure = reason;
     queue.add(ByteBuffer.allocate(0));
   }
 
-  /** Whether the reader is so far behind that the writer must wait. */
+  /** Whether the reader is so far behind that the producer must pause. */
   public boolean isFull() {
     return pending.get() > MOST_BYTES || queue.size() > MOST_PARTS;
   }
 
-  /** Whether a writer that waited may go on. */
+  /** Whether a paused producer may resume. */
   public boolean hasRoom() {
     return pending.get() < FEW_BYTES && queue.size() < MOST_PARTS / 2;
   }
 
-  // --- The helper ---
+  // --- The loader thread ---
 
   @Override
   public int read() throws IOException {

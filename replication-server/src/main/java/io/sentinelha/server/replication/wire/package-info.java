@@ -1,4 +1,4 @@
-/** The connection to a master, as bytes. */
+/** The byte level of a replica's connection to its master. */
 @NullMarked
 package io.sentinelha.server.replication.wire;
 
