@@ -30,7 +30,10 @@ import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running server. */
+/**
+ * The bundled Redis-compatible data server. Wires the engine, networking, persistence and
+ * replication together on one event loop.
+ */
 public final class DataServer implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger(DataServer.class);
@@ -63,8 +66,8 @@ public final class DataServer implements AutoCloseable {
   /**
    * Starts a server.
    *
-   * @param end told the exit status when a client has ordered the end; called on the server's
-   *     thread, so it must not wait
+   * @param end receives the exit status when the server is ready to shut down; called on the event
+   *     loop, so it must not block
    */
   public static DataServer start(ServerConfig config, IntConsumer end)
       throws ConfigException, ListenException {
@@ -72,9 +75,9 @@ public final class DataServer implements AutoCloseable {
   }
 
   /**
-   * Starts a server, as {@link #start(ServerConfig, IntConsumer)}.
+   * Like {@link #start(ServerConfig, IntConsumer)}, with a listener for the log level.
    *
-   * @param onLogLevel told the level that the configuration or a client sets
+   * @param onLogLevel receives the level that the configuration or CONFIG SET selects
    */
   public static DataServer start(ServerConfig config, IntConsumer end, Consumer<String> onLogLevel)
       throws ConfigException, ListenException {
@@ -94,7 +97,8 @@ public final class DataServer implements AutoCloseable {
       families.add(DormantSettings::register);
       Persistence persistence = new Persistence(snapshots, syncs);
       Replication replication = new Replication(persistence);
-      families.add(replication); // First: replicas get a write before a disk is waited for.
+      // Before persistence, so that replicas get a write without waiting for fsync.
+      families.add(replication);
       families.add(persistence);
       Engine engine =
           new Engine(Clock.SYSTEM, new SecureRandom(), NetServer.scheduler(group), families);
@@ -110,7 +114,8 @@ public final class DataServer implements AutoCloseable {
       NetServer net = new NetServer(group, engine, sockets, lookAhead());
       engine.onEnd(
           status -> {
-            if (status == 0) { // Who ordered the end takes its closed connection for the sign.
+            if (status == 0) {
+              // The client of SHUTDOWN takes its disconnection to mean that the port is free.
               net.stopListening();
             }
             end.accept(status);
@@ -134,7 +139,7 @@ public final class DataServer implements AutoCloseable {
     }
   }
 
-  /** Touches the keys of requests before they are run. */
+  /** Prefetches the keys of pipelined requests into the CPU cache. */
   private static io.sentinelha.resp.net.LookAhead lookAhead() {
     LookAhead keys = new LookAhead();
     return (client, bytes, from, to) -> keys.touch(DataSession.of(client).db(), bytes, from, to);
@@ -144,7 +149,7 @@ public final class DataServer implements AutoCloseable {
     try {
       return persistence.open();
     } catch (IOException e) {
-      // The messages of its subclasses are a file's name and no more.
+      // The message of a subclass is only a file name, so show the exception type too.
       Object why = e.getClass() == IOException.class ? e.getMessage() : e;
       throw ConfigException.of("the data cannot be loaded: " + why);
     }
@@ -158,23 +163,23 @@ public final class DataServer implements AutoCloseable {
     }
   }
 
-  /** Listens on a port that the machine chooses, too; returns it. */
+  /** Also listens on an ephemeral port, and returns that port. */
   public int listen() throws ListenException {
     net.listen(0);
     return net.port();
   }
 
-  /** Runs something once its files are loaded, at once if they are. It must not wait. */
+  /** Runs a task once the data files are loaded, or now if they are. The task must not block. */
   public void whenLoaded(Runnable task) {
     persistence.whenLoaded(task);
   }
 
-  /** The port of TCP; 0 if it listens on none. */
+  /** The TCP port, or 0 if the server does not listen on TCP. */
   public int port() {
     return net.port();
   }
 
-  /** Ends the server as SHUTDOWN does; it may refuse, and logs why. Any thread may call it. */
+  /** Starts a graceful shutdown, as on SIGTERM, and logs the reason if it fails. Thread-safe. */
   public void requestEnd() {
     if (group.isShuttingDown()) {
       return;
@@ -191,7 +196,7 @@ public final class DataServer implements AutoCloseable {
   @Override
   public void close() {
     if (group.isShuttingDown()) {
-      return; // It has been closed before.
+      return;
     }
     net.close();
     group.submit(replication::close).awaitUninterruptibly();

@@ -7,9 +7,9 @@ import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.Registry;
 
 /**
- * Directives of redis-server that have nothing to act on here: no cluster, no modules, no threads
- * to count. They are taken, told and kept, so that a file of redis-server serves as it is. Where
- * somebody would rely on the effect, only the value that asks for none is taken.
+ * Registers redis-server directives that have no effect here (cluster, modules, I/O threads), so
+ * that an existing redis.conf works unchanged. Where a user could rely on the effect, only the
+ * value that disables the feature is accepted.
  */
 final class DormantSettings {
 
@@ -51,7 +51,7 @@ final class DormantSettings {
     add(TextSetting.of(name, value));
   }
 
-  /** Takes only what asks for nothing. */
+  /** Registers a directive that accepts only the given value. */
   private void only(String name, String value, String reason) {
     add(
         TextSetting.phrase(

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Reads what Linux tells under /proc; zeros elsewhere. */
+/** Reads memory and CPU usage from Linux's /proc. Returns zeros on other systems. */
 final class LinuxMachine implements Machine {
   private static final long PAGE = 4096;
   private static final long TICK_MICROS = 10_000;
@@ -36,7 +36,7 @@ final class LinuxMachine implements Machine {
 
   private static CpuTime times(String file) {
     String text = text(file);
-    // The name of the program stands between parentheses and may hold anything.
+    // Skip the program name, which is in parentheses and may contain spaces.
     String[] words = text.substring(text.lastIndexOf(')') + 1).trim().split(" ");
     if (words.length < 13) {
       return new CpuTime(0, 0);

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * The directives about the process around the server. Whoever starts the process acts on them; here
- * they are checked and told, and a change of the log level is passed on.
+ * The directives that concern the process: logging, daemonizing, the PID file and shutdown on a
+ * signal. The launcher applies most of them; this class validates them and exposes them to CONFIG.
  */
 final class ProcessSettings {
 
@@ -29,14 +29,14 @@ final class ProcessSettings {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  /** How the process is to end when it is told to. */
+  /** The shutdown options to use on SIGTERM. */
   EndStep.Wish wishAtSignal() {
     return EndStep.Wish.of(shutdown.value());
   }
 
   void register(Registry registry) {
     registry.setting(shutdown);
-    // The runtime does not tell the two signals apart: what is said of SIGTERM holds for both.
+    // A JVM shutdown hook cannot distinguish the signals, so the SIGTERM setting covers both.
     registry.setting(
         TextSetting.words("shutdown-on-sigint", "default", ProcessSettings::checked).dormant());
     registry.setting(logLevel.onChange(() -> onLogLevel.accept(logLevel.value())));

@@ -16,44 +16,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks Linux to give a thread short turns on a processor. Whoever wants short turns need not wait
- * until another has had its whole one, which is some milliseconds: a thread that sleeps most of the
- * time answers at once, whatever else runs. Its share of the time stays the same, and no rights are
- * needed. Linux can do that from 6.12 on, and Java can ask for it from 22 on; we use it where the
- * launcher allows calls of the system, which is from 24 on.
+ * Asks the Linux scheduler for a short time slice for the event loop thread, which lowers its
+ * wake-up latency on a busy machine. The thread's CPU share does not change, and no privileges are
+ * needed.
  *
- * <p>By reflection, because the product is built for Java 17.
+ * <p>Needs Linux 6.12, and Java 24, from which on the launcher enables native access. Calls the
+ * foreign function API by reflection because the product is built for Java 17.
  */
 final class ShortTurns {
 
   private static final Logger log = LoggerFactory.getLogger(ShortTurns.class);
 
-  /** Below what Linux gives unasked, and above what the owner usually works at a stretch. */
+  /** Below the kernel's default slice, and above the event loop's usual run time. */
   private static final long SLICE_NANOS = 500_000;
 
   private static final int FIRST_JAVA = 24;
 
-  /** The number of {@code sched_setattr}. */
+  /** The system call number of {@code sched_setattr}, by architecture. */
   private static final Map<String, Long> CALL = Map.of("amd64", 314L, "aarch64", 274L);
 
-  /** Size of the first version of {@code struct sched_attr}, and where its fields stand. */
+  /** Size of the first version of {@code struct sched_attr}. Its field offsets follow. */
   private static final int ATTRIBUTES = 48;
 
   private static final int FLAGS_AT = 8;
   private static final int NICE_AT = 16;
   private static final int RUNTIME_AT = 24;
 
-  /** Threads that it starts shall not have short turns, too: it would not get ahead of them. */
+  /** Keeps child threads from inheriting the short slice, which would cancel the advantage. */
   private static final long RESET_ON_FORK = 1;
 
-  /** Of {@code /proc/.../stat}, behind the name. */
+  /** Field index in {@code /proc/.../stat}, counted after the program name. */
   private static final int NICE_WORD = 16;
 
   private static final int POLICY_WORD = 38;
 
   private ShortTurns() {}
 
-  /** Asks for the thread that calls, on another one, since asking takes a while. */
+  /** Requests a short slice for the calling thread. The slow call runs on a separate thread. */
   static void ask() {
     String name = System.getProperty("os.arch", "");
     Long call = CALL.get(name);
@@ -81,16 +80,15 @@ final class ShortTurns {
     }
   }
 
-  /** Whether this is the runtime's thread for which all others wait while it collects garbage. */
+  /** Whether this is the JVM thread that runs stop-the-world garbage collection. */
   private static boolean pausesOthers(Path thread) {
     try {
       return Files.readString(thread.resolve("comm"), ISO_8859_1).strip().equals("VM Thread");
     } catch (IOException e) {
-      return false; // It has ended.
+      return false; // The thread has exited.
     }
   }
 
-  /** Returns what came of it. */
   private static String request(long call, Path thread) {
     try {
       String stat = Files.readString(thread.resolve("stat"), ISO_8859_1);
@@ -105,7 +103,7 @@ final class ShortTurns {
       attributes.putLong(RUNTIME_AT, SLICE_NANOS);
       long id = Long.parseLong(String.valueOf(thread.getFileName()));
       return "the system says " + call(call, id, attributes);
-    } catch (Throwable e) { // An older or a hardened system: it works as well as it did before.
+    } catch (Throwable e) { // An older or hardened system: keep the default slice.
       return e.toString();
     }
   }

@@ -1,8 +1,8 @@
 /**
- * The bundled server: an in-memory server of the Redis protocol that replicates to and from real
- * ones. {@link io.sentinelha.server.DataServer} starts it.
+ * The bundled data server: an in-memory Redis-compatible server that can replicate to and from
+ * Redis. {@link io.sentinelha.server.DataServer} is the entry point.
  *
- * <p>Depends on {@code resp}, Netty, SLF4J and the JDK; must not know the supervisor.
+ * <p>Depends on {@code resp}, Netty and SLF4J; must not depend on the supervisor.
  */
 @NullMarked
 package io.sentinelha.server;

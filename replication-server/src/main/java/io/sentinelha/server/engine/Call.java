@@ -23,10 +23,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a command: what its handler works with. Reused; not to be kept.
+ * The context of one command execution: gives the handler its arguments, key lookups, change
+ * notification and blocking. Instances are reused, so a handler must not keep one.
  *
- * <p>A write goes: look up for writing, change, say so with {@link #changed}. What goes into the
- * streams is the request as it came, if anything was changed, unless the handler says otherwise.
+ * <p>A write looks up the key, modifies it and calls {@link #changed}. The original request is then
+ * propagated to the AOF and the replicas, unless the handler calls {@link #propagate}.
  */
 public final class Call extends io.sentinelha.resp.server.Call {
 
@@ -41,7 +42,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
   private boolean borrows;
   private boolean hasWaited;
 
-  /** Of a command that is run again. */
+  /** The key that woke a blocked command; null on the first execution. */
   private byte @Nullable [] readyKey;
 
   Call(Engine engine, Client client, Command command, Args args) {
@@ -50,7 +51,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     this.db = DataSession.of(client).db();
   }
 
-  /** The command is run again because of this key. */
+  /** Marks this execution as the retry of a blocked command, woken by the given key. */
   void readyKey(byte @Nullable [] key) {
     readyKey = key;
     hasWaited = true;
@@ -82,13 +83,13 @@ public final class Call extends io.sentinelha.resp.server.Call {
 
   // --- Looking keys up ---
 
-  /** This command needs no string after its next lookup, which saves an array for each. */
+  /** Lets lookups reuse one buffer, so that a string is valid only until the next lookup. */
   public Call borrowing() {
     borrows = true;
     return this;
   }
 
-  /** The item under the key that an argument names, for reading; null if there is none. */
+  /** Looks up the key at an argument index for reading. Returns null if it does not exist. */
   public @Nullable Object read(int key) {
     Object item = inspect(key);
     if (item != null && !engine.eviction().policy().ignoresReads()) {
@@ -97,12 +98,12 @@ public final class Call extends io.sentinelha.resp.server.Call {
     return item;
   }
 
-  /** As {@link #read(int)}; refused if a value of another type stands there. */
+  /** Like {@link #read(int)}, but fails with WRONGTYPE if the value has another type. */
   public <V extends Value> @Nullable V read(int key, Class<V> type) {
     return cast(read(key), type);
   }
 
-  /** As {@link #read(int)}; refused if it is no string. */
+  /** Like {@link #read(int)}, but fails with WRONGTYPE if the value is not a string. */
   public @Nullable Object readString(int key) {
     Object item = read(key);
     if (item != null && !Items.isString(item)) {
@@ -111,7 +112,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     return item;
   }
 
-  /** As {@link #peek}, but counted as a hit or a miss. */
+  /** Like {@link #peek}, but counts a keyspace hit or miss. */
   public @Nullable Object inspect(int key) {
     Object item = peek(key);
     if (item == null) {
@@ -125,7 +126,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     return item;
   }
 
-  /** The item under the key that an argument names; not counted as a use. */
+  /** Looks up the key at an argument index without updating its LRU/LFU data or statistics. */
   public @Nullable Object peek(int key) {
     Args args = args();
     return borrows
@@ -133,7 +134,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
         : engine.keys().find(db, args.buffer(), args.start(key), args.length(key));
   }
 
-  /** The item under the key that an argument names, to be replaced or removed; null if none. */
+  /** Looks up a key in order to replace or remove it. Returns null if it does not exist. */
   public @Nullable Object find(int key) {
     Object item = peek(key);
     if (item != null) {
@@ -142,7 +143,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     return item;
   }
 
-  /** As {@link #find}; refused if it is no string. */
+  /** Like {@link #find}, but fails with WRONGTYPE if the value is not a string. */
   public @Nullable Object findString(int key) {
     Object item = find(key);
     if (item != null && !Items.isString(item)) {
@@ -152,8 +153,8 @@ public final class Call extends io.sentinelha.resp.server.Call {
   }
 
   /**
-   * The value under the key that an argument names, to be changed in place; null if there is none,
-   * refused if it is of another type.
+   * Looks up a value in order to modify it in place. Returns null if the key does not exist, and
+   * fails with WRONGTYPE if the value has another type.
    */
   public <V extends Value> @Nullable V write(int key, Class<V> type) {
     Object item = find(key);
@@ -165,7 +166,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     return value;
   }
 
-  /** Remembers how large a value is before it changes. */
+  /** Records a value's size before modification, for memory accounting. */
   private void measure(Entry entry) {
     for (int i = 0; i < sized.size(); i++) {
       if (sized.get(i).entry() == entry) {
@@ -187,7 +188,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
 
   // --- Changing keys ---
 
-  /** Puts a new value under a key that {@link #write} did not find. It may be filled afterwards. */
+  /** Adds a key that {@link #write} did not find. The value may still be filled afterwards. */
   public void add(int key, Value value) {
     db.find(args().buffer(), args().start(key), args().length(key));
     Entry entry = new Entry(args().bytes(key), value, Items.NEVER);
@@ -195,19 +196,19 @@ public final class Call extends io.sentinelha.resp.server.Call {
     measure(entry);
   }
 
-  /** Puts an item where {@link #find} just found {@code old}, or nothing. */
+  /** Stores an item in place of {@code old}, the result of the preceding {@link #find}. */
   public void put(@Nullable Object old, Object item) {
-    // A key that is written often is used often.
+    // Keep the LRU/LFU data: a write counts as a use of the same key.
     Items.access(item, old == null ? engine.accessClock().fresh(now()) : Items.access(old));
     engine.keys().put(db, old, item);
   }
 
-  /** Puts a value under a key, in the place of whatever was there. */
+  /** Stores a value under a key, replacing any existing value. */
   public void store(int key, Value value) {
     put(find(key), new Entry(args().bytes(key), value, Items.NEVER));
   }
 
-  /** Puts a string where {@link #find} just found {@code old}, or nothing. */
+  /** Stores a string in place of {@code old}, the result of the preceding {@link #find}. */
   public void putString(
       int key,
       @Nullable Object old,
@@ -234,7 +235,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
             engine.keys().made));
   }
 
-  /** Removes what {@link #find} found under a key. */
+  /** Removes a key if it exists. */
   public void remove(int key) {
     Object item = db.find(args().buffer(), args().start(key), args().length(key));
     if (item != null) {
@@ -242,7 +243,7 @@ public final class Call extends io.sentinelha.resp.server.Call {
     }
   }
 
-  /** Says that something was changed under a key: watchers, notifications, streams. */
+  /** Records a change to a key: notifies watchers and subscribers, and enables propagation. */
   public void changed(int key, NotificationClass kind, String event) {
     dirty++;
     if (engine.keys().isWatched(db)) {
@@ -251,53 +252,51 @@ public final class Call extends io.sentinelha.resp.server.Call {
     notify(key, kind, event);
   }
 
-  /** Says that something was changed that is no key, or whose watchers know already. */
+  /** Records a change that concerns no key, or whose watchers have already been notified. */
   public void changed() {
     dirty++;
   }
 
-  /** As {@link #changed()}, but counted at once, because this command goes on to save. */
+  /** Like {@link #changed()}, but counts and propagates now, because the command saves next. */
   public void changedBeforeSave() {
     engine.addChanges(1);
     rewritten = true;
     engine.propagator().also(db.index(), args());
   }
 
-  /** As {@link #changed(int, NotificationClass, String)}, when that was several changes. */
+  /** Like {@link #changed(int, NotificationClass, String)}, but counts several changes. */
   public void changed(int key, NotificationClass kind, String event, long changes) {
     dirty += changes - 1;
     changed(key, kind, event);
   }
 
-  /** Who watches a key shall think that it changed, even if it did not. */
+  /** Notifies the watchers of a key as if it had changed. */
   public void touched(int key) {
     engine.keys().changed(db, args().bytes(key));
   }
 
-  /** Publishes a keyspace event, if anybody wants it. */
+  /** Publishes a keyspace event if its class is enabled. */
   public void notify(int key, NotificationClass kind, String event) {
     if (engine.notifications().isEnabled(kind)) {
       engine.notifications().send(kind, event, args().bytes(key), db);
     }
   }
 
-  // --- What goes into the streams ---
+  // --- Propagation to the AOF and replicas ---
 
-  /**
-   * This goes into the streams, instead of the request as it came or beside what was told before.
-   */
+  /** Propagates this command instead of the original request. May be called repeatedly. */
   public void propagate(byte[]... instead) {
     rewritten = true;
     engine.propagator().also(db.index(), instead);
   }
 
-  /** The request as it came goes into the streams, outside of any database: PUBLISH. */
+  /** Propagates the original request without selecting a database, as PUBLISH needs. */
   public void propagateAlways() {
     rewritten = true;
     engine.propagator().also(Propagation.NO_DATABASE, args());
   }
 
-  /** Nothing goes into the streams but what {@link #propagate} was told. */
+  /** Suppresses propagation of the original request. */
   public void doNotPropagate() {
     rewritten = true;
   }
@@ -320,29 +319,29 @@ public final class Call extends io.sentinelha.resp.server.Call {
     db.keys().settle();
   }
 
-  // --- Waiting ---
+  // --- Blocking ---
 
-  /** Whether the command is run again because a key that it waited for is ready. */
+  /** Whether this is the retry of a blocked command, one of whose keys has become ready. */
   public boolean isAgain() {
     return readyKey != null;
   }
 
-  /** Whether the command may look at a key: one that waited looks at the key that is ready. */
+  /** Whether the command may use this key. A retry may use only the key that woke it. */
   public boolean serves(int key) {
     return readyKey == null || Slice.of(readyKey).sameAs(args().slice(key));
   }
 
-  /** Whether the client may be made to wait: not inside of a transaction. */
+  /** Whether the command may block: not in a transaction, nor when it is being replayed. */
   public boolean mayWait() {
     return !engine.isInTransaction() && !LinkRole.repeats(client());
   }
 
-  /** From here on these are the arguments: those with which the command is run again. */
+  /** Replaces the arguments with those to use when the blocked command is retried. */
   public void runAgainWith(Args other) {
     args(other);
   }
 
-  /** The command is not done: the client waits. See {@code Blocking.block}. */
+  /** Blocks the client without a reply. See {@code Blocking.block}. */
   public void block(
       List<Bytes> keys,
       @Nullable ValueType type,

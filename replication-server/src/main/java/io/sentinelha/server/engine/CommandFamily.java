@@ -1,8 +1,8 @@
 package io.sentinelha.server.engine;
 
 /**
- * Commands that belong together, with the settings, INFO sections and timers that they need. The
- * one way in which the server is extended.
+ * A group of related commands with their settings, INFO fields and timers. This is the server's
+ * only extension point.
  */
 @FunctionalInterface
 public interface CommandFamily {

@@ -1,20 +1,19 @@
 package io.sentinelha.server.engine;
 
-/** Lets the end wait for a while: for replicas that do not have everything yet. */
+/** Postpones a shutdown, for example until the replicas have caught up. */
 public interface EndDelay {
 
   /**
-   * Begins to wait, if there is anything to wait for.
+   * Starts waiting, if necessary.
    *
-   * @param wish what the end is to be like
-   * @param whenReady run once, not before this has returned
-   * @return false if nothing need be waited for
+   * @param whenReady runs once when the wait ends, never before this method has returned
+   * @return false if there is nothing to wait for
    */
   boolean begin(EndStep.Wish wish, Runnable whenReady);
 
-  /** The server does not end after all. */
+  /** Stops waiting, because the shutdown was aborted or must happen immediately. */
   void cancel();
 
-  /** For how long it may still take. */
+  /** The longest time that the wait can still take. */
   long millisLeft();
 }

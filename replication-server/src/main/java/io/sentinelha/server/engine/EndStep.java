@@ -5,32 +5,32 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a family must do before the server may end: save, wait for replicas. */
+/** A task that must succeed before the server shuts down, such as saving the data. */
 @FunctionalInterface
 public interface EndStep {
 
   /**
-   * What SHUTDOWN was told.
+   * The options of SHUTDOWN.
    *
-   * @param save data even if nothing says when
-   * @param noSave leave data as it is on disk
+   * @param save save even if no save points are configured
+   * @param noSave do not save
    * @param now do not wait for replicas
-   * @param force end even if something fails
+   * @param force shut down even if a task fails
    */
   record Wish(boolean save, boolean noSave, boolean now, boolean force) {
-    /** SHUTDOWN without a word, and SIGTERM. */
+    /** SHUTDOWN without arguments. */
     public static final Wish PLAIN = new Wish(false, false, false, false);
 
     /**
-     * What {@code shutdown-on-sigterm} says: {@code default}, or other words parted by blanks.
+     * Parses {@code shutdown-on-sigterm}: {@code default}, or options separated by spaces.
      *
-     * @throws IllegalArgumentException with a sentence for the user
+     * @throws IllegalArgumentException with a message for the user
      */
     public static Wish of(String text) {
       List<String> words = List.of(text.toLowerCase(Locale.ROOT).strip().split(" +"));
       boolean isDefault = words.equals(List.of("default"));
-      // Valkey's "failover" is what hand-over-on-shutdown does anyway; its "safe" is about
-      // clusters.
+      // Valkey's options are ignored: hand-over-on-shutdown covers "failover", and "safe" concerns
+      // cluster mode.
       boolean isKnown =
           isDefault
               || List.of("save", "nosave", "now", "force", "failover", "safe").containsAll(words);
@@ -46,6 +46,6 @@ public interface EndStep {
     }
   }
 
-  /** Does it; returns why the server must not end, or null. */
+  /** Runs the task. Returns an error that prevents the shutdown, or null. */
   @Nullable CommandError beforeEnd(Wish wish);
 }

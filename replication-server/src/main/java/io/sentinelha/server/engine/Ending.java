@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The end of the server, which may have to wait, and may be called off meanwhile. */
+/** Coordinates a shutdown, which may wait for replicas and can be aborted while it waits. */
 public final class Ending {
 
   private static final Logger log = LoggerFactory.getLogger(Ending.class);
@@ -27,22 +27,22 @@ public final class Ending {
     delay = other;
   }
 
-  /** Whether the end is wished and waited for. */
+  /** Whether a shutdown has been requested and is waiting. */
   public boolean isPending() {
     return pending != null;
   }
 
-  /** Whether a client has ordered the end and waits for it. */
+  /** Whether this client is blocked in SHUTDOWN. */
   public boolean isAwaitedBy(Client client) {
     return pending != null && callers.contains(client);
   }
 
-  /** For how long that may still take. */
+  /** The longest time that the pending shutdown can still wait. */
   public long millisLeft() {
     return pending == null || delay == null ? 0 : delay.millisLeft();
   }
 
-  /** Ends the server for a client, which is not answered unless that fails. */
+  /** Handles SHUTDOWN. The client gets a reply only if the shutdown fails. */
   public void request(Call call, EndStep.Wish wish) {
     CommandError refusal = request(wish);
     if (refusal != null) {
@@ -56,7 +56,7 @@ public final class Ending {
     call.block(List.of(), null, false, 0, reply -> reply.error(FAILED));
   }
 
-  /** Ends the server, now or a little later; returns why it does not. */
+  /** Shuts down now or after the delay. Returns the error if that fails, otherwise null. */
   @Nullable CommandError request(EndStep.Wish wish) {
     EndDelay waiting = delay;
     if (waiting != null && !wish.now() && !engine.executor().isInScript()) {
@@ -69,7 +69,7 @@ public final class Ending {
       }
     }
     if (pending != null && waiting != null) {
-      waiting.cancel(); // Somebody cannot wait.
+      waiting.cancel(); // An immediate shutdown overrides the pending one.
       pending = null;
     }
     return engine.endNow(wish);
@@ -87,7 +87,7 @@ public final class Ending {
     }
   }
 
-  /** Calls the end off; returns whether it was waited for. */
+  /** Aborts the pending shutdown. Returns false if there is none. */
   public boolean abort() {
     if (pending == null) {
       return false;

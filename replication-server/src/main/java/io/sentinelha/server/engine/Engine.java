@@ -41,12 +41,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole of a data server but for its sockets and files. One thread calls it; the families of
- * commands build on it.
+ * The single-threaded core of the data server: holds the databases and the services that commands
+ * use. It performs no socket or file I/O.
  */
 public final class Engine extends CommandServer {
 
-  /** The version of Redis whose replies these are. */
+  /** The Redis version that this server is compatible with and reports. */
   public static final String REDIS_VERSION = "7.0.15";
 
   private static final long CRON_EXPIRY_NANOS = 25_000_000;
@@ -80,9 +80,9 @@ public final class Engine extends CommandServer {
   private long changes;
 
   /**
-   * An engine without data; {@link #open} must follow.
+   * Creates an empty engine. Call {@link #open} before use.
    *
-   * @param scheduler runs tasks on the thread that calls the engine
+   * @param scheduler runs tasks on the engine's thread
    */
   public Engine(
       Clock clock, RandomGenerator random, Scheduler scheduler, List<CommandFamily> families) {
@@ -127,9 +127,9 @@ public final class Engine extends CommandServer {
   }
 
   /**
-   * Makes the databases, once the settings have been read, and lets the families begin.
+   * Creates the databases and runs the start-up tasks. Call it after the settings are applied.
    *
-   * @throws IllegalArgumentException with a sentence for the user if one cannot with these settings
+   * @throws IllegalArgumentException with a message for the user if the settings prevent the start
    */
   @Override
   public void open() {
@@ -157,22 +157,21 @@ public final class Engine extends CommandServer {
     return blocking.unblock(client, error);
   }
 
-  /** Who waits for a key has gone when it says nothing more. */
+  /** A half-closed connection counts as disconnected, so that its blocked command is released. */
   @Override
   public boolean answersHalfClosed() {
     return false;
   }
 
-  /** Whom to tell when the server shall end. */
+  /** Sets the callback that receives the exit status and stops the server. */
   public void onEnd(IntConsumer owner) {
     end = owner;
   }
 
   /**
-   * Does what must be done before the end, then asks the owner to end the server. That may have to
-   * wait for a while.
+   * Requests a shutdown, which may first wait for replicas.
    *
-   * @return why it does not end; null if it does or will
+   * @return the error that prevents it, or null if it is complete or pending
    */
   public @Nullable CommandError end(EndStep.Wish wish) {
     return ending.request(wish);
@@ -185,19 +184,17 @@ public final class Engine extends CommandServer {
         return refusal;
       }
     }
-    pause().hold(this); // A write behind the last save would be acknowledged and lost.
+    pause().hold(this); // A write after the final save would be acknowledged and then lost.
     end.accept(0);
     return null;
   }
 
-  /** Asks the owner to end the server now, because it cannot go on. */
+  /** Stops the server with exit status 1 after a fatal error. */
   public void fail() {
     end.accept(1);
   }
 
-  // --- Its parts ---
-
-  /** How collections are kept. */
+  /** The thresholds that select the encoding of collections. */
   public Forms forms() {
     return forms;
   }
@@ -259,7 +256,7 @@ public final class Engine extends CommandServer {
     return eviction;
   }
 
-  /** Serves what is in these from now on; what was served before is gone. */
+  /** Replaces the content of the databases with that of the given ones. */
   public void replace(List<Database> others) {
     for (Database other : others) {
       keys.swap(databases.get(other.index()), other);
@@ -268,17 +265,17 @@ public final class Engine extends CommandServer {
     blocking.serve();
   }
 
-  /** Bytes of all data, about. */
+  /** The estimated size of all data, in bytes. */
   public long usedMemory() {
     return memory.used();
   }
 
-  /** Changes of keys since the last {@link #changesSaved}. */
+  /** The number of changes not yet saved to the RDB file. */
   public long changes() {
     return changes;
   }
 
-  /** So many changes are safe on disk. */
+  /** Subtracts changes that a save has written to disk. */
   public void changesSaved(long count) {
     changes -= count;
   }
@@ -287,12 +284,12 @@ public final class Engine extends CommandServer {
     changes += count;
   }
 
-  /** Whether another server's stream is followed. */
+  /** Whether this server is a replica. */
   public boolean isReplica() {
     return replica;
   }
 
-  /** See {@link #isReplica()}. Only a master deletes what has expired. */
+  /** Sets the role and notifies the role listeners. Only a master deletes expired keys. */
   public void replica(boolean yes) {
     replica = yes;
     keys.mayExpire(!yes);
@@ -304,9 +301,9 @@ public final class Engine extends CommandServer {
     return executor.isInTransaction();
   }
 
-  // --- When an item was last used ---
+  // --- LRU and LFU ---
 
-  /** How uses of items are remembered. */
+  /** The LRU or LFU clock that records accesses to items. */
   public AccessClock accessClock() {
     return eviction.accessClock();
   }
@@ -319,19 +316,19 @@ public final class Engine extends CommandServer {
     }
   }
 
-  // --- The turn ---
+  // --- Hooks and periodic work ---
 
-  /** What a word behind DEBUG does; null if nothing. */
+  /** The handler of a DEBUG subcommand, or null if there is none. */
   public @Nullable Handler debugger(String lowerCaseWord) {
     return debuggers.get(lowerCaseWord);
   }
 
-  /** All keys of all databases were deleted at once. */
+  /** Runs the FLUSHALL listeners. */
   public void flushedAll() {
     onFlushAll.forEach(Runnable::run);
   }
 
-  /** Ten times a second. */
+  /** Periodic work; runs every 100 ms. */
   @Override
   public void cron() {
     updateTime();

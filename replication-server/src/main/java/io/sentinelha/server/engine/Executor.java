@@ -19,16 +19,19 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs requests on data, one at a time, and queues those of a transaction. */
+/**
+ * Executes requests one at a time, queues the commands of a transaction, and propagates the
+ * resulting writes.
+ */
 public final class Executor extends Dispatcher implements Execution {
 
   private static final byte[] QUEUED = "+QUEUED\r\n".getBytes(ISO_8859_1);
 
-  /** Not queued in a transaction, but run at once. */
+  /** Commands that run immediately even inside MULTI. */
   private static final Set<String> CONTROLS =
       Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
-  /** What stands around an argument on its way to files and replicas, about. */
+  /** The approximate RESP framing overhead of one propagated argument. */
   private static final long FRAME_BYTES = 12;
 
   private final Engine engine;
@@ -44,12 +47,12 @@ public final class Executor extends Dispatcher implements Execution {
     this.engine = engine;
   }
 
-  /** Lets somebody hold replies back; null for nobody. */
+  /** Installs the gate that may delay replies; null removes it. */
   public void gate(@Nullable ReplyGate other) {
     gate = other;
   }
 
-  /** Whether a command is run at once even in a transaction. */
+  /** Whether a command runs immediately even inside MULTI. */
   static boolean isControl(Command command) {
     return CONTROLS.contains(command.fullName());
   }
@@ -58,7 +61,7 @@ public final class Executor extends Dispatcher implements Execution {
     return inTransaction;
   }
 
-  /** Takes who knows whether a request's script has declared that it does not write. */
+  /** Sets the test for whether a request runs a script that is declared read-only. */
   public void readingScripts(BiPredicate<Command, Args> test) {
     isReadingScript = test;
   }
@@ -77,14 +80,14 @@ public final class Executor extends Dispatcher implements Execution {
     DataSession session = DataSession.of(client);
     List<Queued> queue = session.queue;
     if (queue != null && isExec(command) && !HeapRoom.OF_PROCESS.carries(session.queuedBytes)) {
-      refuse(client, command, CommandError.TOO_MUCH_AT_ONCE); // The heap has filled meanwhile.
+      refuse(client, command, CommandError.TOO_MUCH_AT_ONCE); // The heap has filled up since MULTI.
       return;
     }
     if (queue == null || isControl(command)) {
       top(client, command, args);
       return;
     }
-    if (!session.queueBroken && !session.watchedChanged) { // Else EXEC runs nothing anyway.
+    if (!session.queueBroken && !session.watchedChanged) { // Otherwise EXEC will run nothing.
       session.queuedBytes += args.size() + FRAME_BYTES * args.count();
       if (!HeapRoom.OF_PROCESS.carries(session.queuedBytes)) {
         queue.clear();
@@ -98,10 +101,9 @@ public final class Executor extends Dispatcher implements Execution {
   }
 
   /**
-   * Runs or queues one request of a stream that was written by a server: nobody asks whether it
-   * may.
+   * Runs or queues a command from the AOF or the replication stream, without access checks.
    *
-   * @return false if there is no such command; nothing was done then
+   * @return false, with nothing done, if the command is unknown or has the wrong arity
    */
   public boolean replay(Client client, Args written) {
     Args args = NewerForms.plain(written);
@@ -127,7 +129,7 @@ public final class Executor extends Dispatcher implements Execution {
     return current;
   }
 
-  /** What a client has queued; nothing outside of a transaction. */
+  /** The commands that a client has queued; empty outside a transaction. */
   private static List<Queued> queued(Client client) {
     List<Queued> queue = DataSession.of(client).queue;
     return queue == null ? List.of() : queue;
@@ -137,14 +139,14 @@ public final class Executor extends Dispatcher implements Execution {
     return command.name().equals("exec");
   }
 
-  /** Whether a request changes data; EXEC if one of the commands that it runs does. */
+  /** Whether a request is a write. EXEC is one if any queued command is. */
   public static boolean changesData(Client client, Command command) {
     return isExec(command)
         ? queued(client).stream().anyMatch(queued -> queued.command().has(CommandFlag.WRITE))
         : command.has(CommandFlag.WRITE);
   }
 
-  /** Whether a request has a flag; EXEC if all the commands that it runs have it, too. */
+  /** Whether a request has a flag. EXEC has it only if all queued commands have it too. */
   public static boolean has(Client client, Command command, CommandFlag flag) {
     return command.has(flag)
         && (!isExec(command)
@@ -164,7 +166,8 @@ public final class Executor extends Dispatcher implements Execution {
   }
 
   /**
-   * Runs a script as one step: time stands still, nothing waits, and its effects leave together.
+   * Runs a script atomically: the clock is frozen, no command blocks, and the writes are propagated
+   * together.
    */
   public Object asScript(Supplier<Object> script) {
     boolean wasInTransaction = inTransaction;
@@ -181,19 +184,19 @@ public final class Executor extends Dispatcher implements Execution {
     }
   }
 
-  /** Runs a command of a script, which has checked that it may. */
+  /** Runs a command called by a script. The caller has already checked access. */
   public void runForScript(Client client, Command command, Args args) {
     run(new Call(engine, client, command, args), client, command, args);
   }
 
   private void top(Client client, Command command, Args args) {
-    if (inScript) { // One of the few that are served beside a slow script; none of them writes.
+    if (inScript) { // One of the few commands allowed while a script is busy; none of them writes.
       runForScript(client, command, args);
       return;
     }
     Client outer = current;
     Call running = call;
-    if (running == null || outer != null) { // A command may replay others, from a file.
+    if (running == null || outer != null) { // Nested: DEBUG LOADAOF replays other commands.
       running = new Call(engine, client, command, args);
       call = outer == null ? running : call;
     }
@@ -215,7 +218,7 @@ public final class Executor extends Dispatcher implements Execution {
   @Override
   public boolean rerun(Client client, Command command, Args args, byte @Nullable [] readyKey) {
     CommandError refusal = access().check(client, command, args, false);
-    if (refusal != null) { // Allowed when it came, and not any more.
+    if (refusal != null) { // The client has lost the permission while it was blocked.
       refuse(client, command, refusal);
       return true;
     }
@@ -265,7 +268,8 @@ public final class Executor extends Dispatcher implements Execution {
       }
     } finally {
       inTransaction = false;
-      engine.updateTime(); // It stood still; those who waited must not get what has expired since.
+      // The clock was frozen; woken clients must not see keys that have expired since.
+      engine.updateTime();
     }
   }
 

@@ -1,6 +1,6 @@
 package io.sentinelha.server.engine;
 
-/** What a command on data does; see {@link io.sentinelha.resp.server.Handler}. */
+/** Implements a data server command. See {@link io.sentinelha.resp.server.Handler}. */
 @FunctionalInterface
 public interface Handler {
 

@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.sentinelha.resp.Args;
 
-/** Newer servers pass some old commands on in words that are not known here. */
+/** Translates commands that newer Redis versions propagate into their Redis 7.0 equivalents. */
 final class NewerForms {
 
   private static final int FIRST_FIELD = 5;
 
   private NewerForms() {}
 
-  /** What a master or its file says, in the words of Redis 7.0 if there are any. */
+  /** Returns the Redis 7.0 equivalent of a replicated or logged command, or the command itself. */
   static Args plain(Args args) {
     return isIncrementOfAField(args)
         ? Args.of(
@@ -22,7 +22,7 @@ final class NewerForms {
         : args;
   }
 
-  /** Redis 8 sends HINCRBYFLOAT so that the field keeps its time to live. None has one here. */
+  /** Redis 8 propagates HINCRBYFLOAT as HSETEX KEEPTTL. Hash fields have no TTL here. */
   private static boolean isIncrementOfAField(Args args) {
     return args.count() == FIRST_FIELD + 2
         && args.is(0, "HSETEX")

@@ -6,7 +6,10 @@ import io.sentinelha.server.keyspace.Propagation;
 import io.sentinelha.server.observe.InfoLines;
 import java.util.function.Consumer;
 
-/** Where a {@link CommandFamily} says what it brings. */
+/**
+ * The interface through which a {@link CommandFamily} registers its commands, settings, INFO fields
+ * and hooks.
+ */
 public final class Registry {
 
   private final Engine engine;
@@ -17,12 +20,12 @@ public final class Registry {
     this.common = common;
   }
 
-  /** The engine, for fields of the family; it is not complete yet. */
+  /** The engine, which is still under construction: keep the reference, but do not use it yet. */
   public Engine engine() {
     return engine;
   }
 
-  /** Where families say what they bring that know nothing of data. */
+  /** The underlying registry, for commands that do not access data. */
   public io.sentinelha.resp.server.Registry common() {
     return common;
   }
@@ -34,9 +37,9 @@ public final class Registry {
   }
 
   /**
-   * Says what a command of a table does.
+   * Sets the handler of a command that is declared in a command table.
    *
-   * @param fullName {@code set}, {@code client|list}
+   * @param fullName such as {@code set} or {@code client|list}
    */
   public Registry on(String fullName, Handler handler) {
     common.on(fullName, call -> handler.run((Call) call));
@@ -49,9 +52,9 @@ public final class Registry {
   }
 
   /**
-   * Adds lines to a section of INFO.
+   * Adds fields to an INFO section.
    *
-   * @param section {@code Replication}, as in its heading
+   * @param section the section's heading, such as {@code Replication}
    */
   public Registry info(String section, InfoLines lines) {
     engine.info().add(section, lines);
@@ -59,8 +62,8 @@ public final class Registry {
   }
 
   /**
-   * Runs something when the settings have been read and the databases are there, before the server
-   * listens. It throws {@link IllegalArgumentException} if the server cannot start.
+   * Adds a task that runs after the databases are created and before the server listens. The task
+   * throws {@link IllegalArgumentException} to prevent the start.
    */
   public Registry beforeStart(Runnable task) {
     common.beforeStart(task);
@@ -79,31 +82,33 @@ public final class Registry {
     return this;
   }
 
-  /** Tells whether another server is followed, whenever that is said anew. */
+  /**
+   * Adds a listener that receives true for replica or false for master whenever the role is set.
+   */
   public Registry onRole(Consumer<Boolean> listener) {
     engine.roleListeners.add(listener);
     return this;
   }
 
-  /** Runs something after FLUSHALL has deleted everything. */
+  /** Adds a task that runs after FLUSHALL. */
   public Registry onFlushAll(Runnable task) {
     engine.onFlushAll.add(task);
     return this;
   }
 
-  /** Does something before the server may end. */
+  /** Adds a task that must succeed before a shutdown. */
   public Registry beforeEnd(EndStep step) {
     engine.endSteps.add(step);
     return this;
   }
 
-  /** Lets the end wait. */
+  /** Sets what a shutdown waits for. */
   public Registry endDelay(EndDelay delay) {
     engine.ending().delay(delay);
     return this;
   }
 
-  /** Says what a word behind DEBUG does. */
+  /** Sets the handler of a DEBUG subcommand. */
   public Registry debug(String lowerCaseWord, Handler handler) {
     if (engine.debuggers.put(lowerCaseWord, handler) != null) {
       throw new IllegalStateException("DEBUG has two handlers for " + lowerCaseWord);
@@ -116,7 +121,7 @@ public final class Registry {
     return common.guard(place, guard);
   }
 
-  /** Adds a taker of all effective writes. */
+  /** Adds a destination for propagated writes. */
   public Registry propagation(Propagation sink) {
     engine.propagator().add(sink);
     return this;

@@ -4,18 +4,18 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
 
-/** Sees every request before and after it is run, and may hold its reply back. */
+/** Observes every request before and after its execution, and may delay its reply. */
 public interface ReplyGate {
 
-  /** A request begins; what the client is told from here on is its reply. */
+  /** A request starts. All output to the client from now on is its reply. */
   void begins(Client client, Command command);
 
-  /** A command runs in it: the request itself, or one of the transaction that it ends. */
+  /** A command runs: the request itself, or a command of its transaction or script. */
   void runs(Command command, Args args);
 
-  /** It has ended, and its effects have been passed on. */
+  /** The request has finished, and its writes have been propagated. */
   void ended(Client client);
 
-  /** A client's wait for keys has timed out. This may happen inside another client's request. */
+  /** A blocked command has timed out. This may happen during another client's request. */
   void timedOut(Client client, Runnable writeReply);
 }

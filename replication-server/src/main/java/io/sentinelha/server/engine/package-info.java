@@ -1,10 +1,9 @@
 /**
- * The machine that runs commands: clients, the table of commands, transactions, blocking, pub/sub,
- * propagation, settings. One thread owns all of it and the data. Knows nothing of sockets: a {@link
- * io.sentinelha.resp.server.loop.Transport} carries replies away.
+ * The core of the data server: command execution, the extension point for commands, and shutdown.
+ * One thread owns all of it and all data. Replies leave through a {@link
+ * io.sentinelha.resp.server.loop.Transport}, so nothing here uses sockets.
  *
- * <p>Uses {@code store} and the values of {@code resp}; must not know the families of commands,
- * which register themselves.
+ * <p>Must not depend on the command families, which register themselves.
  */
 @NullMarked
 package io.sentinelha.server.engine;

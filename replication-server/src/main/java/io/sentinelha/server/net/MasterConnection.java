@@ -14,8 +14,11 @@ import io.sentinelha.server.replication.wire.Dialer;
 import io.sentinelha.server.replication.wire.MasterWire;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to a master: passes on what arrives, and decides nothing. */
-@Sharable // By one attempt after the other, where a name has several addresses.
+/**
+ * The Netty connection from a replica to its master. Forwards connection events and received bytes
+ * to a {@link Dialer.Receiver}.
+ */
+@Sharable // Reused by successive attempts when a host name has several addresses.
 final class MasterConnection extends ChannelInboundHandlerAdapter implements MasterWire {
 
   private final NetServer server;
@@ -27,10 +30,10 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   private @Nullable String problem;
   private boolean reads = true;
 
-  /** It is closed, or about to be. */
+  /** Set once this side has started to close the connection. */
   private boolean cut;
 
-  /** The receiver has been told of the end. */
+  /** Set once the receiver has been notified of the disconnection. */
   private boolean givenUp;
 
   MasterConnection(
@@ -46,12 +49,11 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
     return givenUp || cut;
   }
 
-  /** An attempt to connect has begun. */
   void uses(Channel attempt) {
     channel = attempt;
   }
 
-  /** There will be no connection. */
+  /** Notifies the receiver, once, that the connection has failed or closed. */
   void failed(String reason) {
     if (!givenUp) {
       givenUp = true;
@@ -60,7 +62,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
     }
   }
 
-  // --- What comes of it ---
+  // --- Netty events ---
 
   @Override
   public void channelActive(ChannelHandlerContext ctx) {
@@ -107,7 +109,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     Throwable reason =
         cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
@@ -117,14 +119,14 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
-    if (server.interlude().isOn()) { // The master's last writes may be waiting.
+    if (server.interlude().isOn()) { // The master's last writes may still be postponed.
       server.interlude().postpone(ctx.channel(), () -> channelInactive(ctx));
       return;
     }
     failed(problem == null ? "the other end has closed the connection" : problem);
   }
 
-  // --- What replication does with it ---
+  // --- MasterWire ---
 
   @Override
   public void reading(boolean on) {
@@ -136,7 +138,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
   public void write(byte[] bytes, int from, int length) {
     Channel to = channel;
     if (to != null && to.isActive()) {
@@ -161,7 +163,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
     cut();
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel, which we hear of.
+  @SuppressWarnings("FutureReturnValueIgnored") // A failure ends in channelInactive.
   private void cut() {
     cut = true;
     Channel to = channel;

@@ -24,15 +24,15 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to masters, on the loop that owns the data. Names are looked up by a helper. */
+/** Opens connections to masters on the event loop. Host names are resolved on a helper thread. */
 public final class MasterDialer implements Dialer {
 
   private static final int CONNECT_MILLIS = 60_000;
 
-  /** TCP asks again after a second, and then ever later. */
+  /** Allows one SYN retransmission (after 1 s); later ones back off for too long. */
   private static final int URGENT_CONNECT_MILLIS = 1_500;
 
-  /** What the other machine does not take is sent again after 0.2, 0.6, 1.4, 3 and 6.2 seconds. */
+  /** TCP_USER_TIMEOUT. TCP retransmits unacknowledged data after 0.2, 0.6, 1.4, 3 and 6.2 s. */
   private static final int URGENT_UNTAKEN_MILLIS = 4_000;
 
   private final IoEventLoopGroup group;
@@ -41,11 +41,6 @@ public final class MasterDialer implements Dialer {
   private final Engine engine;
   private final Executor helper;
 
-  /**
-   * Dials for a server.
-   *
-   * @param helper looks names up
-   */
   public MasterDialer(IoEventLoopGroup group, NetServer server, Engine engine, Executor helper) {
     this.engine = engine;
     this.group = group;
@@ -72,7 +67,7 @@ public final class MasterDialer implements Dialer {
     return connection;
   }
 
-  /** Empty if the name is not known. */
+  /** Resolves a host name. Returns an empty queue if it is unknown. */
   private static Deque<InetAddress> addresses(String host) {
     try {
       return new ArrayDeque<>(List.of(InetAddress.getAllByName(host)));
@@ -81,7 +76,7 @@ public final class MasterDialer implements Dialer {
     }
   }
 
-  /** Tries one address after the other. */
+  /** Tries the addresses in order. */
   private void connect(MasterConnection connection, Deque<InetAddress> addresses, Route route) {
     InetAddress address = addresses.poll();
     if (address == null || connection.isGivenUp()) {
@@ -130,7 +125,7 @@ public final class MasterDialer implements Dialer {
     future.addListener(
         done -> {
           if (done.isSuccess()) {
-            return; // The connection hears of that itself.
+            return; // The connection receives channelActive.
           }
           if (addresses.isEmpty() || connection.isGivenUp()) {
             connection.failed(String.valueOf(done.cause().getMessage()));

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * MIGRATE. As in Redis, the server waits for the target, so that nobody changes a key on its way. A
- * key is removed only when the target has said OK to it.
+ * Implements MIGRATE. As in Redis, it blocks the server so that no client can modify a key in
+ * transit. A key is removed only after the target has replied OK for it.
  */
 public final class MigrateCommand {
   private static final int KEY = 3;
@@ -130,7 +130,7 @@ public final class MigrateCommand {
     }
   }
 
-  /** Answered before any key leaves, or it might land in the wrong database. */
+  /** Waits for the replies to AUTH and SELECT, so that no key lands in the wrong database. */
   private void prepare(MigrateTarget target, long database) throws IOException {
     if (!login.isEmpty()) {
       target.send(login);
@@ -160,13 +160,13 @@ public final class MigrateCommand {
         sent.add(item.getKey());
       }
     } catch (CommandError noRoom) {
-      settle(target, sent); // Or the keys before this one would be on both servers.
+      settle(target, sent); // Otherwise the keys already sent would exist on both servers.
       throw noRoom;
     }
     settle(target, sent);
   }
 
-  /** Removes the keys that the target has taken. */
+  /** Reads the replies to RESTORE and removes the keys that the target has accepted. */
   private void settle(MigrateTarget target, List<Integer> sent) throws IOException {
     List<String> replies = new ArrayList<>();
     for (int key : sent) {

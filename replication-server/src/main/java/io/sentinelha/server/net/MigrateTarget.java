@@ -13,7 +13,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 
-/** A connection for one MIGRATE. It blocks its thread, each step for no longer than the timeout. */
+/** A blocking connection to the target of one MIGRATE. The timeout applies to each operation. */
 final class MigrateTarget implements AutoCloseable {
   private static final int LONGEST_REPLY = 1024;
   private static final int WRITE_BYTES = 64 << 10;
@@ -40,7 +40,7 @@ final class MigrateTarget implements AutoCloseable {
       request.writeBytes(("\r\n$" + word.length + "\r\n").getBytes(ISO_8859_1));
       if (word.length < WRITE_BYTES) {
         request.writeBytes(word);
-      } else { // The heap may have no room for copies of it.
+      } else { // Do not copy a large argument: the heap may be nearly full.
         write(request.toByteArray());
         request.reset();
         write(word);
@@ -57,7 +57,7 @@ final class MigrateTarget implements AutoCloseable {
     }
   }
 
-  /** The next reply, which is one line. */
+  /** Reads the next single-line reply. */
   String receive() throws IOException {
     StringBuilder line = new StringBuilder();
     while (line.length() < LONGEST_REPLY) {

@@ -1,8 +1,4 @@
-/**
- * Sockets: listeners and connections on the event loop that owns the data.
- *
- * <p>Uses {@code engine}; the only package here that knows Netty.
- */
+/** The data server's outgoing connections: to its master and to MIGRATE targets. */
 @NullMarked
 package io.sentinelha.server.net;
 

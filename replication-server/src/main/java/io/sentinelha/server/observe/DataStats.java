@@ -2,28 +2,28 @@ package io.sentinelha.server.observe;
 
 import io.sentinelha.resp.server.stats.Stats;
 
-/** What is counted of keys and replication. */
+/** The keyspace and replication counters of INFO stats. */
 public final class DataStats extends Stats {
   public long expired;
   public long evicted;
   public long evictedClients;
   public long expiryNanos;
 
-  /** Searches for expired keys that ended because of the time. */
+  /** Active expiry cycles that stopped at their time limit. */
   public long expiryCutShort;
 
   public long hits;
   public long misses;
 
-  /** Full resynchronisations that replicas have asked for. */
+  /** Full resynchronizations served to replicas. */
   public long fullSyncs;
 
   public long partialSyncs;
 
-  /** Partial ones that were refused. */
+  /** PSYNC requests that fell back to a full resynchronization. */
   public long partialSyncsRefused;
 
-  /** Of links to masters and replicas. */
+  /** Traffic on links to the master and to replicas. */
   public long replicationBytesIn;
 
   public long replicationBytesOut;

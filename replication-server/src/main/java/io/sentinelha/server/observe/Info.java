@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** The sections of INFO, in Redis' order, each made of what the families add to it. */
+/** Assembles the INFO reply, in Redis's section order, from the registered providers. */
 public final class Info {
 
   private static final Set<String> NOT_BY_DEFAULT = Set.of("Commandstats", "Latencystats");
@@ -44,10 +44,10 @@ public final class Info {
   }
 
   /**
-   * The text.
+   * Returns the INFO text.
    *
-   * @param names of sections in any case, {@code default}, {@code all}, {@code everything}; the
-   *     default ones if there are none
+   * @param names section names in any case, or {@code default}, {@code all} or {@code everything};
+   *     an empty list means {@code default}
    */
   public String text(List<String> names) {
     Set<String> wanted = new LinkedHashSet<>();

@@ -2,10 +2,10 @@ package io.sentinelha.server.observe;
 
 import java.util.function.BiConsumer;
 
-/** Some lines of a section of INFO. */
+/** Provides fields for one INFO section. */
 @FunctionalInterface
 public interface InfoLines {
 
-  /** Hands over the lines in order: field and value. */
+  /** Passes each field name and value to the consumer, in order. */
   void write(BiConsumer<String, Object> line);
 }

@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** LATENCY: events that held everybody up, by their kind. */
+/** Records latency spikes by event name, for the LATENCY command. */
 public final class LatencyMonitor implements SlowObserver {
 
   private static final int SAMPLES = 160;
 
-  /** So many milliseconds at a second since 1970. */
+  /** A latency in milliseconds, and the Unix time in seconds when it occurred. */
   public record Sample(long seconds, long millis) {}
 
-  /** Samples of one kind of event, oldest first, and the longest ever. */
+  /** The recent samples of one event, oldest first, and its all-time maximum. */
   public static final class Series {
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long longest;
@@ -46,7 +46,7 @@ public final class LatencyMonitor implements SlowObserver {
       longest = Math.max(longest, millis);
       Sample last = samples.peekLast();
       if (last != null && last.seconds() == seconds) {
-        // Of one second only the worst is kept.
+        // Keep only the highest sample of each second.
         if (millis > last.millis()) {
           samples.removeLast();
           samples.addLast(new Sample(seconds, millis));
@@ -85,7 +85,7 @@ public final class LatencyMonitor implements SlowObserver {
     add(command.has(CommandFlag.FAST) ? "fast-command" : "command", nanos);
   }
 
-  /** Notes an event, if it took long enough. */
+  /** Records an event if it reaches {@code latency-monitor-threshold}. */
   public void add(String event, long nanos) {
     if (nanos >= thresholdNanos()) {
       events.computeIfAbsent(event, e -> new Series()).add(server.now() / 1000, nanos / 1_000_000);
@@ -100,7 +100,7 @@ public final class LatencyMonitor implements SlowObserver {
     return events.get(name);
   }
 
-  /** Forgets events; all if none is named. Returns how many there were. */
+  /** Removes the named events, or all if none is named. Returns the number removed. */
   public int reset(Collection<String> names) {
     int count = 0;
     for (String name : names.isEmpty() ? new ArrayList<>(events.keySet()) : names) {

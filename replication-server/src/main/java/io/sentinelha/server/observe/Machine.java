@@ -1,30 +1,29 @@
 package io.sentinelha.server.observe;
 
-/** What the machine tells of this process. */
+/** Memory and CPU usage as the operating system reports it, for INFO. */
 public interface Machine {
 
-  /** Knows nothing. */
   Machine UNKNOWN = new Machine() {};
 
-  /** Microseconds of processor time. */
+  /** CPU time in microseconds. */
   record CpuTime(long user, long system) {}
 
-  /** Memory that the process has; 0 if not known. */
+  /** The resident set size of the process, or 0 if unknown. */
   default long residentBytes() {
     return 0;
   }
 
-  /** Memory of the machine; 0 if not known. */
+  /** The machine's physical memory, or 0 if unknown. */
   default long totalBytes() {
     return 0;
   }
 
-  /** What the process has used. */
+  /** The CPU time of the process. */
   default CpuTime process() {
     return new CpuTime(0, 0);
   }
 
-  /** What the thread that asks has used. */
+  /** The CPU time of the calling thread. */
   default CpuTime thread() {
     return new CpuTime(0, 0);
   }

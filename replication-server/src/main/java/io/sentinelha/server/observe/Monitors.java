@@ -13,7 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** MONITOR: clients that are shown every command. Costs nothing while there are none. */
+/** Sends every executed command to the clients in MONITOR mode. Costs nothing if there are none. */
 public final class Monitors implements CommandObserver {
 
   private final CommandServer server;
@@ -26,7 +26,6 @@ public final class Monitors implements CommandObserver {
     server.clients().onClose(this::remove);
   }
 
-  /** From now on the client is shown every command. */
   public void add(Client client) {
     if (monitors.isEmpty()) {
       server.dispatcher().observe(this);
@@ -35,7 +34,6 @@ public final class Monitors implements CommandObserver {
     monitors.add(client);
   }
 
-  /** The client is shown nothing any more. */
   public void remove(Client client) {
     client.monitor(false);
     if (monitors.remove(client) && monitors.isEmpty()) {
@@ -46,12 +44,12 @@ public final class Monitors implements CommandObserver {
   @Override
   public void ended(Client client, Command command, Args args, long nanos) {
     if (command.has(CommandFlag.ADMIN) || command.has(CommandFlag.SKIP_MONITOR)) {
-      return; // As Redis: what administrators do is not shown.
+      return; // As in Redis, administrative commands are not shown.
     }
     show(client, command, args);
   }
 
-  /** Shows a command now; a script comes before the commands that it calls. */
+  /** Shows a command immediately, so that a script appears before the commands that it calls. */
   public void show(Client client, Command command, Args args) {
     if (monitors.isEmpty()) {
       return;

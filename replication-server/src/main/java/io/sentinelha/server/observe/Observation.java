@@ -4,7 +4,7 @@ import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.resp.server.Registry;
 
-/** What is noted about the server's work, and by whom: nothing here changes data. */
+/** Holds the server's diagnostic facilities: MONITOR, slow log, latency monitor and rates. */
 public final class Observation {
 
   private final CommandServer server;
@@ -50,7 +50,6 @@ public final class Observation {
     return machine;
   }
 
-  /** See {@link #machine()}. */
   public void machine(Machine other) {
     machine = other;
   }

@@ -4,13 +4,10 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 
-/**
- * How fast counters have gone up lately: over the last sixteen looks, one each tenth of a second.
- */
+/** Computes the {@code instantaneous_*} rates of INFO from the last 16 samples, 100 ms apart. */
 public final class Rates {
   private static final int SAMPLES = 16;
 
-  /** The counters that are sampled. */
   public enum Counter {
     COMMANDS,
     BYTES_IN,

@@ -7,7 +7,7 @@ import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.server.Command;
 
-/** What of a request must not be shown to others: passwords. */
+/** Hides passwords in the command arguments that MONITOR and SLOWLOG show. */
 final class Redaction {
 
   private static final byte[] REDACTED = "(redacted)".getBytes(ISO_8859_1);
@@ -18,7 +18,7 @@ final class Redaction {
     this.settings = settings;
   }
 
-  /** An argument, or a word in its place. */
+  /** Returns an argument, or a placeholder if it is secret. */
   byte[] shown(Command command, Args args, int index) {
     return isSecret(command, args, index) ? REDACTED : args.bytes(index);
   }

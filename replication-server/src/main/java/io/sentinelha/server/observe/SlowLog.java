@@ -16,19 +16,19 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 
-/** SLOWLOG: the last commands that took long. */
+/** Keeps the most recent commands that exceeded {@code slowlog-log-slower-than}, for SLOWLOG. */
 public final class SlowLog implements SlowObserver {
 
   private static final int ARGUMENTS = 32;
   private static final int LENGTH = 128;
 
   /**
-   * A command that took long.
+   * One slow command.
    *
-   * @param seconds since 1970
-   * @param arguments long ones and many of them cut
+   * @param seconds Unix time
+   * @param arguments truncated in number and length
    * @param client {@code ip:port}
-   * @param name of the client; may be empty
+   * @param name the client's name; may be empty
    */
   public record Entry(
       long id, long seconds, long micros, List<byte[]> arguments, String client, String name) {}
@@ -111,7 +111,7 @@ public final class SlowLog implements SlowObserver {
     return entries.size();
   }
 
-  /** The newest ones; all of them if {@code count} is negative. */
+  /** The newest entries, or all of them if {@code count} is negative. */
   public List<Entry> newest(long count) {
     return entries.stream().limit(count < 0 ? entries.size() : count).toList();
   }

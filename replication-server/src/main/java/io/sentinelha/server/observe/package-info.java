@@ -1,4 +1,4 @@
-/** What is noted about the work: INFO, slow log, latency, monitors. Changes no data. */
+/** Diagnostics: INFO, the slow log, the latency monitor and MONITOR. Never modifies data. */
 @NullMarked
 package io.sentinelha.server.observe;
 

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A client's connection, whose requests are sent in batches. */
+/** A minimal pipelining client that sends batches of requests and discards the replies. */
 final class Conversation {
 
   private final SocketChannel channel;
@@ -18,12 +18,12 @@ final class Conversation {
     this.channel = channel;
   }
 
-  /** What goes out with the next {@link #exchange}. */
+  /** The requests that the next {@link #exchange} sends. */
   Requests requests() {
     return requests;
   }
 
-  /** Sends what was added, and reads until the last reply has come, whatever the others are. */
+  /** Sends the pending requests and reads until the last reply has arrived. */
   void exchange() throws IOException {
     String mark = "mark:" + marks++;
     requests.add("ECHO", mark);
@@ -34,7 +34,7 @@ final class Conversation {
     byte[] end = ("$" + mark.length() + "\r\n" + mark + "\r\n").getBytes(US_ASCII);
     replies.clear();
     while (!endsWith(replies, end)) {
-      if (!replies.hasRemaining()) { // Only the end is of interest.
+      if (!replies.hasRemaining()) { // Keep only the tail.
         replies.position(replies.capacity() - end.length).limit(replies.capacity());
         replies.compact();
       }

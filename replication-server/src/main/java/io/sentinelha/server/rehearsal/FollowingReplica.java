@@ -14,12 +14,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A replica of the server: takes its dump, and then its stream, and says how far it is. */
+/**
+ * A fake replica for the warm-up: receives the server's RDB and replication stream, and
+ * acknowledges offsets.
+ */
 final class FollowingReplica implements AutoCloseable {
 
   private static final long ACK_NANOS = 20_000_000;
 
-  /** How far a replica was: its master's history, and the bytes of it that it has. */
+  /** A replication ID and offset. */
   record Position(String history, long offset) {}
 
   private final SocketChannel channel;
@@ -35,12 +38,12 @@ final class FollowingReplica implements AutoCloseable {
     reader.setDaemon(true);
   }
 
-  /** A replica without data. */
+  /** Connects and requests a full sync. */
   static FollowingReplica fresh(String socket) throws IOException {
     return goingOn(socket, new Position("?", -2));
   }
 
-  /** A replica that was there before. */
+  /** Connects and requests a partial sync from the given position. */
   static FollowingReplica goingOn(String socket, Position from) throws IOException {
     SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket));
     FollowingReplica replica = new FollowingReplica(channel, from);
@@ -49,9 +52,9 @@ final class FollowingReplica implements AutoCloseable {
   }
 
   /**
-   * The dump that it got, without the mark behind it; empty if it needed none.
+   * Returns the received RDB without its EOF mark; empty after a partial sync.
    *
-   * @throws IOException if there is none after so many seconds
+   * @throws IOException if it does not arrive in time
    */
   byte[] awaitDump(int seconds) throws IOException {
     try {
@@ -85,7 +88,7 @@ final class FollowingReplica implements AutoCloseable {
       }
       stream(requests);
     } catch (IOException e) {
-      dump.completeExceptionally(e); // Later, it is only that somebody has closed the channel.
+      dump.completeExceptionally(e); // No effect once the RDB has arrived.
     }
   }
 
@@ -108,7 +111,7 @@ final class FollowingReplica implements AutoCloseable {
     Channels.newOutputStream(channel).write(requests.take());
   }
 
-  /** The next line that is not empty: those only keep the link awake. */
+  /** Reads the next line, skipping the empty keep-alive lines. */
   private String line() throws IOException {
     String line = LeadingMaster.line(in);
     return line.isEmpty() ? line() : line;
@@ -132,7 +135,7 @@ final class FollowingReplica implements AutoCloseable {
     return Arrays.copyOf(all, length - mark.length);
   }
 
-  /** Goes away; returns where another one may go on. */
+  /** Disconnects, and returns the position from which to resume. */
   Position leave() throws IOException {
     close();
     try {

@@ -11,7 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.locks.LockSupport;
 
-/** A master that the server follows: sends it a dump, and then a stream with an interruption. */
+/** A fake master for the warm-up: serves the server one full sync and then one partial sync. */
 final class LeadingMaster implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
@@ -27,9 +27,9 @@ final class LeadingMaster implements AutoCloseable {
   private long offset;
 
   /**
-   * Begins to listen.
+   * Listens on an ephemeral loopback port.
    *
-   * @param history 40 hexadecimal digits
+   * @param history the replication ID
    */
   LeadingMaster(String history, byte[] dump) throws IOException {
     this.history = history;
@@ -42,9 +42,9 @@ final class LeadingMaster implements AutoCloseable {
   }
 
   /**
-   * Leads whoever comes, until it has everything.
+   * Serves both syncs, and returns when the replica has acknowledged everything.
    *
-   * @throws IOException if nobody comes, or it goes away or falls silent before
+   * @throws IOException if the replica does not connect, disconnects or times out
    */
   void lead() throws IOException {
     serve("+FULLRESYNC " + history + " 0", true);
@@ -103,7 +103,7 @@ final class LeadingMaster implements AutoCloseable {
 
   private static String[] request(InputStream in) throws IOException {
     String line = line(in);
-    while (line.isEmpty()) { // While it loads.
+    while (line.isEmpty()) { // A loading replica sends newlines as keep-alives.
       line = line(in);
     }
     String[] words = new String[Integer.parseInt(line.substring(1))];

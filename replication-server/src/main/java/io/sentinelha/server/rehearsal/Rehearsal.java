@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes an empty server do what servers usually do: write and read in batches and one by one,
- * before and during a dump, tell about itself, lead a replica and follow a master. What the runtime
- * loads, links and counts meanwhile goes into the archive that later servers start from, so that
- * the first dump or synchronisation of a server in use costs no more than the second.
+ * Runs a typical workload against an empty server: reads, writes, BGSAVE, introspection, and
+ * replication in both roles. The JVM records the loaded classes and profiles in its start-up
+ * archive, so that a production server's first save or sync is as fast as later ones.
  */
 public final class Rehearsal {
 
@@ -56,10 +55,10 @@ public final class Rehearsal {
   }
 
   /**
-   * Rehearses with a server.
+   * Runs the workload.
    *
-   * @param args the path of its Unix socket
-   * @throws IOException if it goes away, or does not do what is expected of it
+   * @param args the path of the server's Unix socket
+   * @throws IOException if the server disconnects or replies unexpectedly
    */
   public static void main(String[] args) throws IOException {
     Thread end = new Thread(Rehearsal::endLate, "end");
@@ -72,13 +71,13 @@ public final class Rehearsal {
     }
   }
 
-  /** Whoever waits for us shall not wait for ever if the server does not do what is expected. */
+  /** Halts the JVM if the workload hangs, so that the caller does not wait forever. */
   private static void endLate() {
     try {
       TimeUnit.SECONDS.sleep(MOST_SECONDS);
       Runtime.getRuntime().halt(1);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // It has ended in time.
+      Thread.currentThread().interrupt(); // The workload finished in time.
     }
   }
 
@@ -109,7 +108,7 @@ public final class Rehearsal {
     questions();
   }
 
-  /** The server has a replica that comes, goes and comes again; returns the dump that it got. */
+  /** Exercises the master role with a full and a partial sync. Returns the RDB sent. */
   private byte[] lead() throws IOException {
     byte[] dump;
     FollowingReplica.Position position;
@@ -131,7 +130,7 @@ public final class Rehearsal {
     return dump;
   }
 
-  /** The server has a master, and then is one again. */
+  /** Exercises the replica role, then promotes the server again. */
   private void follow(String history, byte[] dump) throws IOException {
     try (LeadingMaster master = new LeadingMaster(history, dump)) {
       server.requests().add("REPLICAOF", "127.0.0.1", Integer.toString(master.port()));

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.ByteArrayOutputStream;
 import java.util.SplittableRandom;
 
-/** Requests of the usual kinds, collected until they are sent. The same ones every time. */
+/** Generates a deterministic mix of typical requests, and buffers them as RESP. */
 final class Requests {
   private static final int KEYS = 10_000;
   private static final String TEXT = "v".repeat(100);
@@ -21,7 +21,7 @@ final class Requests {
     collected.writeBytes(request.toString().getBytes(US_ASCII));
   }
 
-  /** Adds any of the requests, most of which write. */
+  /** Adds a random request, usually a write. */
   void addAny() {
     String number = Integer.toString(random.nextInt(KEYS));
     String small = Integer.toString(random.nextInt(100));
@@ -33,7 +33,7 @@ final class Requests {
     }
   }
 
-  /** Adds a request as it may stand in a replication stream. */
+  /** Adds a random write. */
   void addWrite() {
     String number = Integer.toString(random.nextInt(KEYS));
     String small = Integer.toString(random.nextInt(100));
@@ -51,7 +51,7 @@ final class Requests {
     }
   }
 
-  /** Returns what was collected, and begins anew. */
+  /** Returns the buffered requests and clears the buffer. */
   byte[] take() {
     byte[] all = collected.toByteArray();
     collected.reset();

@@ -1,7 +1,7 @@
 /**
- * What servers usually do, done once beside a server that is recorded for the archive of classes.
- * {@link io.sentinelha.server.rehearsal.Rehearsal} is a program of its own; the server knows
- * nothing of it.
+ * The warm-up workload that runs against a data server while the JVM records its start-up archive.
+ * {@link io.sentinelha.server.rehearsal.Rehearsal} is the entry point; the server does not depend
+ * on this package.
  */
 @NullMarked
 package io.sentinelha.server.rehearsal;
