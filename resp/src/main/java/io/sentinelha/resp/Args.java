@@ -83,12 +83,14 @@ public final class Args {
 
   /** An argument for an error message: one character per byte, cut at the first NUL as in Redis. */
   public String printed(int index) {
-    int from = start(index);
-    int length = 0;
-    while (length < length(index) && buffer[from + length] != 0) {
-      length++;
-    }
-    return new String(buffer, from, length, ISO_8859_1);
+    String text = latin(index);
+    int end = text.indexOf(0);
+    return end < 0 ? text : text.substring(0, end);
+  }
+
+  /** An argument with one character per byte. */
+  public String latin(int index) {
+    return new String(buffer, start(index), length(index), ISO_8859_1);
   }
 
   /** An argument read as UTF-8; what is not UTF-8 becomes U+FFFD. */

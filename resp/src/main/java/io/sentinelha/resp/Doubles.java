@@ -13,6 +13,15 @@ public final class Doubles {
 
   /** With 17 significant digits, as C's {@code %.17g} does. */
   public static String format(double value) {
+    return format(value, false);
+  }
+
+  /** In the same notation, but with the fewest digits that parse back to the same number. */
+  static String shortest(double value) {
+    return format(value, true);
+  }
+
+  private static String format(double value, boolean shortest) {
     if (Double.isNaN(value)) {
       return "nan";
     }
@@ -25,7 +34,9 @@ public final class Doubles {
     if (value == Math.rint(value) && Math.abs(value) < 1e15) {
       return Long.toString((long) value);
     }
-    BigDecimal digits = new BigDecimal(value).round(SEVENTEEN).stripTrailingZeros();
+    BigDecimal digits =
+        (shortest ? BigDecimal.valueOf(value) : new BigDecimal(value).round(SEVENTEEN))
+            .stripTrailingZeros();
     int exponent = digits.precision() - digits.scale() - 1;
     if (exponent >= -4 && exponent < 17) {
       return digits.toPlainString();

@@ -130,6 +130,18 @@ public final class Reply {
     return this;
   }
 
+  private Reply line(char type, byte[] text) {
+    if (begin(text.length + 3)) {
+      out[at++] = (byte) type;
+      System.arraycopy(text, 0, out, at, text.length);
+      at += text.length;
+      end();
+    } else {
+      longLine(type, text);
+    }
+    return this;
+  }
+
   /** A line that is longer than the buffer. */
   private void longLine(char type, byte[] text) {
     if (begin(1)) {
@@ -167,16 +179,7 @@ public final class Reply {
     errors++;
     lastError = message;
     onError.run();
-    byte[] line = inOneLine(message);
-    if (begin(line.length + 3)) {
-      out[at++] = '-';
-      System.arraycopy(line, 0, out, at, line.length);
-      at += line.length;
-      end();
-    } else {
-      longLine('-', line);
-    }
-    return this;
+    return line('-', inOneLine(message));
   }
 
   public Reply integer(long value) {
@@ -269,16 +272,7 @@ public final class Reply {
   /** A double, in 17 significant digits as Redis 7.0 prints it. */
   public Reply dbl(double value) {
     byte[] digits = ascii(Doubles.format(value));
-    if (!resp3) {
-      return bulk(digits);
-    }
-    if (begin(digits.length + 3)) {
-      out[at++] = ',';
-      System.arraycopy(digits, 0, out, at, digits.length);
-      at += digits.length;
-      end();
-    }
-    return this;
+    return resp3 ? line(',', digits) : bulk(digits);
   }
 
   /** A verbatim string in the format {@code txt} or {@code mkd}. */

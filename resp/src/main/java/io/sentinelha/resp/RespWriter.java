@@ -16,7 +16,6 @@ import io.netty.buffer.ByteBufUtil;
 public final class RespWriter {
 
   private static final int CRLF = '\r' << 8 | '\n';
-  private static final byte[] OK = {'+', 'O', 'K', '\r', '\n'};
 
   private ByteBuf out;
   private Protocol protocol;
@@ -48,8 +47,7 @@ public final class RespWriter {
 
   /** The simple string {@code OK}. */
   public RespWriter ok() {
-    out.writeBytes(OK);
-    return this;
+    return simple("OK");
   }
 
   /** A simple string. Line breaks become spaces. */
@@ -73,8 +71,7 @@ public final class RespWriter {
   }
 
   public RespWriter integer(long value) {
-    header(':', value);
-    return this;
+    return header(':', value);
   }
 
   /** A bulk string. */
@@ -99,9 +96,7 @@ public final class RespWriter {
 
   /** A number as a bulk string, as most numbers in Redis' maps are. */
   public RespWriter bulk(long value) {
-    header('$', Decimal.length(value));
-    Decimal.write(out, value);
-    return end();
+    return bulk(Numbers.text(value));
   }
 
   /** An argument of a request as a bulk string. */
@@ -113,45 +108,37 @@ public final class RespWriter {
 
   /** No bulk string: {@code $-1}, or RESP3's null. */
   public RespWriter nullBulk() {
-    return isResp3() ? resp3Null() : raw('$', '-', '1');
+    return isResp3() ? resp3Null() : header('$', -1);
   }
 
   /** No array: {@code *-1}, or RESP3's null. */
   public RespWriter nullArray() {
-    return isResp3() ? resp3Null() : raw('*', '-', '1');
+    return isResp3() ? resp3Null() : header('*', -1);
   }
 
   /** Starts an array of {@code size} values. */
   public RespWriter array(int size) {
-    header('*', size);
-    return this;
+    return header('*', size);
   }
 
   /** Starts a map. The caller then writes alternating keys and values. */
   public RespWriter map(int pairs) {
-    if (isResp3()) {
-      header('%', pairs);
-    } else {
-      header('*', 2L * pairs);
-    }
-    return this;
+    return isResp3() ? header('%', pairs) : header('*', 2L * pairs);
   }
 
   /** Starts a set of {@code size} values. */
   public RespWriter set(int size) {
-    header(isResp3() ? '~' : '*', size);
-    return this;
+    return header(isResp3() ? '~' : '*', size);
   }
 
   /** Starts an out-of-band message of {@code size} values, the first of which names its kind. */
   public RespWriter push(int size) {
-    header(isResp3() ? '>' : '*', size);
-    return this;
+    return header(isResp3() ? '>' : '*', size);
   }
 
   /** A floating-point number, in the fewest digits that read back as the same number. */
   public RespWriter dbl(double value) {
-    String digits = Decimal.format(value);
+    String digits = Doubles.shortest(value);
     if (!isResp3()) {
       return bulk(digits);
     }
@@ -195,11 +182,6 @@ public final class RespWriter {
     return end();
   }
 
-  private RespWriter raw(char first, char second, char third) {
-    out.writeByte(first).writeByte(second).writeByte(third);
-    return end();
-  }
-
   private RespWriter line(char type, byte[] text) {
     out.ensureWritable(text.length + 3).writeByte(type);
     for (byte value : text) {
@@ -208,14 +190,9 @@ public final class RespWriter {
     return end();
   }
 
-  private void header(char type, long number) {
-    if (number >= 0 && number <= 9) {
-      out.writeInt(type << 24 | ('0' + (int) number) << 16 | CRLF);
-      return;
-    }
-    out.writeByte(type);
-    Decimal.write(out, number);
-    end();
+  private RespWriter header(char type, long number) {
+    out.writeByte(type).writeBytes(Numbers.text(number));
+    return end();
   }
 
   private RespWriter end() {

@@ -116,7 +116,7 @@ final class RespWriterTest {
     "NaN, nan"
   })
   void doublesAreShort(double value, String text) {
-    assertThat(Decimal.format(value)).isEqualTo(text);
+    assertThat(Doubles.shortest(value)).isEqualTo(text);
   }
 
   private static void both(Consumer<RespWriter> what, String bytes) {

@@ -256,7 +256,7 @@ public final class Acl implements Access {
   }
 
   private String line(AclUser user) {
-    return "user " + latin(user.name()) + " " + user.rules(rules.selectors());
+    return "user " + RuleReader.latin(user.name()) + " " + user.rules(rules.selectors());
   }
 
   /** The reply data for ACL GETUSER, or null if there is no such user. */
@@ -293,7 +293,7 @@ public final class Acl implements Access {
   void password(String text) {
     AclUser user = defaultUser.copy();
     rules.apply(user, "resetpass");
-    rules.apply(user, text.isEmpty() ? "nopass" : ">" + latin(text));
+    rules.apply(user, text.isEmpty() ? "nopass" : ">" + RuleReader.latin(text));
     put(user);
   }
 
@@ -362,9 +362,5 @@ public final class Acl implements Access {
   /** Creates or replaces a user from a {@code user} directive. */
   void define(String name, List<String> words) {
     put(rules.user(name, words));
-  }
-
-  static String latin(String text) {
-    return RuleReader.latin(text);
   }
 }

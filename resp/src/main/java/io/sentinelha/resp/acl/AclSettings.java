@@ -71,7 +71,7 @@ public final class AclSettings {
         .forEach(
             words -> {
               try {
-                acl.define(words.get(0), words.stream().skip(1).map(Acl::latin).toList());
+                acl.define(words.get(0), words.stream().skip(1).map(RuleReader::latin).toList());
               } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
                     "user " + words.get(0) + ": " + e.getMessage(), e);

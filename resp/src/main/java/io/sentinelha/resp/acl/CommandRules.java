@@ -50,7 +50,7 @@ final class CommandRules {
       reader.apply(rest, (additive ? "-@" : "+@") + next.word());
       applied.add(next);
     }
-    reader.everyCommand(this::single);
+    reader.everyCommand().forEach(this::single);
   }
 
   private void add(String rule) {

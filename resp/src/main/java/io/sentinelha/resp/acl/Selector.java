@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,19 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Selector {
 
-  /** Commands that take channels. The value is true if only the first argument is a channel. */
-  private static final Map<String, Boolean> CHANNELS =
-      Map.of(
-          "publish",
-          true,
-          "spublish",
-          true,
-          "subscribe",
-          false,
-          "ssubscribe",
-          false,
-          "psubscribe",
-          false);
+  /** Commands whose first argument is a channel. */
+  private static final Set<String> PUBLISHING = Set.of("publish", "spublish");
+
+  /** Commands whose arguments are all channels or channel patterns. */
+  private static final Set<String> SUBSCRIBING = Set.of("subscribe", "ssubscribe", "psubscribe");
 
   boolean allKeys;
   boolean allChannels;
@@ -131,7 +124,7 @@ final class Selector {
       KeyUse use = KeyUse.of(command, spec, args);
       for (int position : positions) {
         if (spec.isPatterns() ? !allowsAllKeys(use) : !allowsKey(args.value(position), use)) {
-          return new Denial(Denial.Kind.KEY, latin(args, position), position);
+          return new Denial(Denial.Kind.KEY, args.latin(position), position);
         }
       }
     }
@@ -147,15 +140,15 @@ final class Selector {
   }
 
   private @Nullable Denial checkChannels(Command command, Args args) {
-    Boolean onlyFirst = CHANNELS.get(command.name());
-    if (onlyFirst == null) {
+    boolean onlyFirst = PUBLISHING.contains(command.name());
+    if (!onlyFirst && !SUBSCRIBING.contains(command.name())) {
       return null;
     }
     boolean pattern = command.name().equals("psubscribe");
     int end = onlyFirst ? Math.min(2, args.count()) : args.count();
     for (int i = 1; i < end; i++) {
       if (!allowsChannel(args.value(i), pattern)) {
-        return new Denial(Denial.Kind.CHANNEL, latin(args, i), i);
+        return new Denial(Denial.Kind.CHANNEL, args.latin(i), i);
       }
     }
     return null;
@@ -169,10 +162,6 @@ final class Selector {
     return pattern
         ? channels.containsKey(new String(channel.toArray(), ISO_8859_1))
         : channels.values().stream().anyMatch(glob -> glob.matches(channel));
-  }
-
-  private static String latin(Args args, int index) {
-    return new String(args.buffer(), args.start(index), args.length(index), ISO_8859_1);
   }
 
   // --- Formatting ---

@@ -10,7 +10,6 @@ import io.sentinelha.resp.server.CommandTable;
 import io.sentinelha.resp.server.spec.AclCategory;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,12 +74,8 @@ final class SelectorRules {
     selector.firstArguments.clear();
   }
 
-  /** Visits all commands and subcommands. */
-  void everyCommand(Consumer<Command> taker) {
-    for (Command command : table.all()) {
-      taker.accept(command);
-      command.subcommands().forEach(taker);
-    }
+  List<Command> everyCommand() {
+    return table.withSubcommands();
   }
 
   private void other(Selector selector, String rule) {

@@ -77,10 +77,6 @@ public final class AclCommands {
     all.forEach(text -> reply.bulk(text.getBytes(ISO_8859_1)));
   }
 
-  private static String latin(Args args, int index) {
-    return new String(args.buffer(), args.start(index), args.length(index), ISO_8859_1);
-  }
-
   private static void getUser(Call call, Acl acl) {
     Description user = acl.describe(call.args().text(2));
     Reply reply = call.reply();
@@ -112,7 +108,7 @@ public final class AclCommands {
     Args args = call.args();
     List<String> rules = new ArrayList<>();
     for (int i = 3; i < args.count(); i++) {
-      rules.add(latin(args, i));
+      rules.add(args.latin(i));
     }
     Acl.Keeper keeper = acl.keeper();
     for (int i = 2; keeper != null && i < args.count(); i++) {
@@ -158,15 +154,10 @@ public final class AclCommands {
           AclCategory.named(args.text(2))
               .orElseThrow(
                   () -> CommandError.latin("ERR Unknown category '" + args.printed(2) + "'"));
-      Consumer<Command> taker =
-          command -> {
-            if (command.categories().contains(category)) {
-              names.add(command.fullName());
-            }
-          };
-      for (Command command : call.server().commands().all()) {
-        taker.accept(command);
-        command.subcommands().forEach(taker);
+      for (Command command : call.server().commands().withSubcommands()) {
+        if (command.categories().contains(category)) {
+          names.add(command.fullName());
+        }
       }
     }
     texts(call, names);
@@ -203,8 +194,7 @@ public final class AclCommands {
       throw CommandError.latin("ERR Command '" + args.printed(3) + "' not found");
     }
     if (!command.takes(request.count())) {
-      throw CommandError.of(
-          "ERR wrong number of arguments for '" + command.fullName() + "' command");
+      throw command.wrongArity();
     }
     String refusal = acl.refusal(user, command, request);
     if (refusal == null) {

@@ -36,7 +36,7 @@ public final class ConnectionCommands {
   private static void ping(Call call) {
     Args args = call.args();
     if (args.count() > 2) {
-      throw CommandError.of("ERR wrong number of arguments for 'ping' command");
+      throw call.command().wrongArity();
     }
     Client client = call.client();
     if (client.protocol() == 2 && client.subscriptions() > 0) {

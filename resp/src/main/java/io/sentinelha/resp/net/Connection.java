@@ -489,8 +489,4 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
         + (to == null ? 0 : to.reply().pending() + to.heldBytes())
         + (queued == null ? 0 : queued.totalPendingWriteBytes());
   }
-
-  Channel channel() {
-    return channel;
-  }
 }

@@ -32,7 +32,11 @@ final class OutputLimits extends Setting {
    * @param hard the client is disconnected at once above this many bytes
    * @param soft the client is disconnected after {@code softSeconds} above this many bytes
    */
-  record Limit(long hard, long soft, long softSeconds) {}
+  record Limit(long hard, long soft, long softSeconds) {
+    String text() {
+      return hard + " " + soft + " " + softSeconds;
+    }
+  }
 
   private Map<Kind, Limit> limits = new EnumMap<>(Kind.class);
 
@@ -56,15 +60,7 @@ final class OutputLimits extends Setting {
   public String get() {
     List<String> words = new ArrayList<>();
     for (Kind kind : Kind.values()) {
-      Limit limit = of(kind);
-      words.add(
-          kind.name().toLowerCase(Locale.ROOT)
-              + " "
-              + limit.hard()
-              + " "
-              + limit.soft()
-              + " "
-              + limit.softSeconds());
+      words.add(kind.name().toLowerCase(Locale.ROOT) + " " + of(kind).text());
     }
     return String.join(" ", words);
   }
@@ -73,15 +69,8 @@ final class OutputLimits extends Setting {
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     for (Kind kind : Kind.values()) {
-      Limit limit = of(kind);
-      lines.add(
-          String.join(
-              " ",
-              name(),
-              kind == Kind.SLAVE ? "replica" : kind.name().toLowerCase(Locale.ROOT),
-              Long.toString(limit.hard()),
-              Long.toString(limit.soft()),
-              Long.toString(limit.softSeconds())));
+      String clients = kind == Kind.SLAVE ? "replica" : kind.name().toLowerCase(Locale.ROOT);
+      lines.add(name() + " " + clients + " " + of(kind).text());
     }
     return lines;
   }

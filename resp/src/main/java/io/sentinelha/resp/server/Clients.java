@@ -109,9 +109,4 @@ public final class Clients {
   public @Nullable Client find(long id) {
     return all.get(id);
   }
-
-  /** The most recently assigned client ID. */
-  public long lastId() {
-    return lastId;
-  }
 }

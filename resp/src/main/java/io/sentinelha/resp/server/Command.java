@@ -1,6 +1,7 @@
 package io.sentinelha.resp.server;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.docs.Docs;
 import io.sentinelha.resp.server.spec.AclCategory;
 import io.sentinelha.resp.server.spec.CommandFlag;
@@ -145,6 +146,10 @@ public final class Command {
 
   public boolean takes(int count) {
     return arity < 0 ? count >= -arity : count == arity;
+  }
+
+  public CommandError wrongArity() {
+    return CommandError.of("ERR wrong number of arguments for '" + fullName + "' command");
   }
 
   /** In the order of COMMAND INFO. */

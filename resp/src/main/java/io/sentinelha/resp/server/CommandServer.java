@@ -7,6 +7,7 @@ import io.sentinelha.resp.config.Settings;
 import io.sentinelha.resp.server.loop.Clock;
 import io.sentinelha.resp.server.loop.Scheduler;
 import io.sentinelha.resp.server.stats.Stats;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,17 @@ public abstract class CommandServer {
   private final Settings settings = new Settings();
   private final CommandTable commands = new CommandTable();
   private final PubSub pubSub = new PubSub();
-  private final Hooks hooks = new Hooks();
+
   private final Pause pause;
   private final Clients clients;
   private final Guards guards;
   private final long startedMillis;
+
+  // Hooks of the command modules, run in registration order.
+  final List<Runnable> startHooks = new ArrayList<>();
+  final List<Runnable> cronHooks = new ArrayList<>();
+  final List<Runnable> endOfTurnHooks = new ArrayList<>();
+
   private Access access = Access.OPEN;
   private ConfigStore configFile = ConfigStore.NONE;
   private int port;
@@ -78,7 +85,7 @@ public abstract class CommandServer {
    * @throws IllegalArgumentException with a message for the operator if the settings are unusable
    */
   public void open() {
-    hooks.beforeStart();
+    startHooks.forEach(Runnable::run);
   }
 
   // --- Extension points ---
@@ -156,10 +163,7 @@ public abstract class CommandServer {
   /** Resets the server and command statistics. */
   public final void resetStats() {
     stats.reset();
-    for (Command command : commands.all()) {
-      command.stats().reset();
-      command.subcommands().forEach(sub -> sub.stats().reset());
-    }
+    commands.withSubcommands().forEach(command -> command.stats().reset());
   }
 
   public final PubSub pubSub() {
@@ -176,10 +180,6 @@ public abstract class CommandServer {
 
   final Guards guards() {
     return guards;
-  }
-
-  final Hooks hooks() {
-    return hooks;
   }
 
   public final ConfigStore configFile() {
@@ -284,12 +284,14 @@ public abstract class CommandServer {
 
   /** Runs the modules' periodic hooks. */
   protected final void runCron() {
-    hooks.cron();
+    cronHooks.forEach(Runnable::run);
   }
 
   /** Called after the commands of an event loop iteration, before their replies are sent. */
   public final void endTurn() {
-    hooks.endOfTurn();
+    for (int i = 0; i < endOfTurnHooks.size(); i++) { // Hot path: avoid an iterator.
+      endOfTurnHooks.get(i).run();
+    }
   }
 
   final void resumePaused() {

@@ -153,6 +153,16 @@ public final class CommandTable {
     return List.copyOf(byName.values());
   }
 
+  /** The top-level commands sorted by name, each followed by its subcommands. */
+  public List<Command> withSubcommands() {
+    List<Command> all = new ArrayList<>(count);
+    for (Command command : byName.values()) {
+      all.add(command);
+      all.addAll(command.subcommands());
+    }
+    return all;
+  }
+
   /** Finds the top-level command of a request. */
   public @Nullable Command find(Args args) {
     if (index.length == 0) {
@@ -231,15 +241,9 @@ public final class CommandTable {
 
   /** The names of declared commands that have no handler. */
   List<String> withoutHandler() {
-    List<String> missing = new ArrayList<>();
-    for (Command command : byName.values()) {
-      if (!command.hasHandler() && !command.isContainer()) {
-        missing.add(command.fullName());
-      }
-      command.subcommands().stream()
-          .filter(sub -> !sub.hasHandler())
-          .forEach(sub -> missing.add(sub.fullName()));
-    }
-    return missing;
+    return withSubcommands().stream()
+        .filter(command -> !command.hasHandler() && !command.isContainer())
+        .map(Command::fullName)
+        .toList();
   }
 }

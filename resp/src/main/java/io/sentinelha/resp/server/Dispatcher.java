@@ -101,12 +101,13 @@ public class Dispatcher {
       if (sub != null) {
         command = sub;
       } else if (args.count() > 1 || !command.hasHandler()) {
-        refuse(client, command, args.count() > 1 ? unknownSub(command, args) : arity(command));
+        refuse(
+            client, command, args.count() > 1 ? unknownSub(command, args) : command.wrongArity());
         return true;
       }
     }
     if (!command.takes(args.count())) {
-      refuse(client, command, arity(command));
+      refuse(client, command, command.wrongArity());
       return true;
     }
     CommandError refusal = server.guards().check(client, command, args);
@@ -235,11 +236,6 @@ public class Dispatcher {
   /** Called when a request is rejected. Returns the error to send. */
   protected CommandError refused(Client client, @Nullable Command command, CommandError refusal) {
     return refusal;
-  }
-
-  private static CommandError arity(Command command) {
-    return CommandError.of(
-        "ERR wrong number of arguments for '" + command.fullName() + "' command");
   }
 
   private static CommandError unknownSub(Command command, Args args) {

@@ -64,19 +64,19 @@ public final class Registry {
    * throws {@link IllegalArgumentException} if the server cannot start.
    */
   public Registry beforeStart(Runnable task) {
-    server.hooks().addBeforeStart(task);
+    server.startHooks.add(task);
     return this;
   }
 
   /** Adds a task that runs every 100 ms, between commands. */
   public Registry cron(Runnable task) {
-    server.hooks().addCron(task);
+    server.cronHooks.add(task);
     return this;
   }
 
   /** Adds a task that runs after each event loop iteration's commands, before replies are sent. */
   public Registry endOfTurn(Runnable task) {
-    server.hooks().addEndOfTurn(task);
+    server.endOfTurnHooks.add(task);
     return this;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sentinelha.resp.server.ListenException;
+import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -98,7 +99,7 @@ final class ListenTest {
     "1:0:2:0:3:0:4:0, 1:0:2:0:3:0:4:0",
     "1:2:3:4:5:6:0:0, 1:2:3:4:5:6::"
   })
-  void ipv6AddressesAreWrittenShort(String java, String everybodyElse) {
-    assertThat(Names.compress(java)).isEqualTo(everybodyElse);
+  void ipv6AddressesAreWrittenShort(String full, String compressed) {
+    assertThat(Names.of(new InetSocketAddress(full, 1), null)).isEqualTo("[" + compressed + "]:1");
   }
 }

@@ -1,35 +1,33 @@
 package io.sentinelha.resp.server.spec;
 
+import java.util.Locale;
+
 /** Command flags, with the order and names of COMMAND INFO. */
 public enum CommandFlag {
-  WRITE("write"),
-  READONLY("readonly"),
-  DENYOOM("denyoom"),
-  ADMIN("admin"),
-  PUBSUB("pubsub"),
-  NOSCRIPT("noscript"),
-  BLOCKING("blocking"),
-  LOADING("loading"),
-  STALE("stale"),
-  SKIP_MONITOR("skip_monitor"),
-  SKIP_SLOWLOG("skip_slowlog"),
-  ASKING("asking"),
-  FAST("fast"),
+  WRITE,
+  READONLY,
+  DENYOOM,
+  ADMIN,
+  PUBSUB,
+  NOSCRIPT,
+  BLOCKING,
+  LOADING,
+  STALE,
+  SKIP_MONITOR,
+  SKIP_SLOWLOG,
+  ASKING,
+  FAST,
   /** May be run before the client has authenticated. */
-  NO_AUTH("no_auth"),
+  NO_AUTH,
   /** May replicate without being a write. As in Redis, COMMAND INFO omits it. */
-  MAY_REPLICATE("may_replicate"),
-  NO_MANDATORY_KEYS("no_mandatory_keys"),
-  NO_ASYNC_LOADING("no_async_loading"),
-  NO_MULTI("no_multi"),
-  MOVABLEKEYS("movablekeys"),
-  ALLOW_BUSY("allow_busy");
+  MAY_REPLICATE,
+  NO_MANDATORY_KEYS,
+  NO_ASYNC_LOADING,
+  NO_MULTI,
+  MOVABLEKEYS,
+  ALLOW_BUSY;
 
-  private final String word;
-
-  CommandFlag(String word) {
-    this.word = word;
-  }
+  private final String word = name().toLowerCase(Locale.ROOT);
 
   /** Whether COMMAND INFO lists it. */
   public boolean isShown() {
