@@ -131,7 +131,7 @@ final class TlsTest {
     Files.writeString(key, "no key");
     assertThatThrownBy(() -> start("--tls-auth-clients", "no"))
         .isInstanceOf(ConfigException.class)
-        .hasMessageStartingWith("certificate, key or authorities cannot be used");
+        .hasMessageStartingWith("cannot load the TLS certificate, key or CA certificates");
   }
 
   @Test
@@ -186,7 +186,8 @@ final class TlsTest {
   }
 
   private static boolean isRefused(List<ILoggingEvent> logged) {
-    return logged.stream().anyMatch(line -> line.getMessage().contains("the old ones stay in use"));
+    return logged.stream()
+        .anyMatch(line -> line.getMessage().contains("cannot reload the TLS certificates"));
   }
 
   @ParameterizedTest

@@ -21,7 +21,7 @@ public final class CommandError extends RuntimeException {
       of("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
   public static final CommandError TOO_MUCH_AT_ONCE =
       of(
-          "OOM too much at once for the memory that Java has left: send less, or restart with a larger -Xmx");
+          "OOM too much at once for the free JVM heap: send smaller requests, or restart with a larger -Xmx");
 
   private static final long serialVersionUID = 1L;
 

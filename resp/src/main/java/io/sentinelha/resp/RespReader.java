@@ -176,7 +176,7 @@ public final class RespReader {
 
   private void open(char type, int size) throws ProtocolException {
     if (open.size() >= limits.depth()) {
-      throw error("more than " + limits.depth() + " aggregates within each other");
+      throw error("aggregates nested more than " + limits.depth() + " levels deep");
     }
     long items = type == '%' ? 2L * size : size;
     // Count announced elements now, so that an oversized reply is rejected at its header.

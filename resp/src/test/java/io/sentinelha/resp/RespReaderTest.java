@@ -76,7 +76,7 @@ final class RespReaderTest {
   void nestedValuesAreReadToTheDepthThatIsAllowed() throws ProtocolException {
     ReplyLimits limits = new ReplyLimits(3, 100, 100, 100);
     assertThat(read("*1\r\n*1\r\n*1\r\n:1\r\n", 1, limits)).hasSize(1);
-    assertRefused("*1\r\n*1\r\n*1\r\n*1\r\n:1\r\n", limits, "more than 3 aggregates", 12);
+    assertRefused("*1\r\n*1\r\n*1\r\n*1\r\n:1\r\n", limits, "more than 3 levels deep", 12);
   }
 
   @Test

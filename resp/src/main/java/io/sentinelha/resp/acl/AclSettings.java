@@ -88,8 +88,8 @@ public final class AclSettings {
     requireLeftovers(names);
     if (!names.isEmpty()) {
       log.warn(
-          "users come from {}; the user directives of the configuration, for {}, are ignored, and"
-              + " go with the next CONFIG REWRITE",
+          "users are loaded from aclfile {}; ignoring the user directives for {}, which the next"
+              + " CONFIG REWRITE removes",
           file.value(),
           names);
     }
@@ -99,7 +99,7 @@ public final class AclSettings {
   static void requireLeftovers(Collection<String> names) {
     if (!names.isEmpty() && !names.contains("default")) {
       throw new IllegalArgumentException(
-          "users come either from user directives or from aclfile, not from both");
+          "users must come from user directives or from aclfile, not from both: remove one");
     }
   }
 

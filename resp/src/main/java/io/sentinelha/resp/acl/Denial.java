@@ -23,7 +23,7 @@ record Denial(Kind kind, String what, int position) {
           case COMMAND -> "run the '" + what + "' command";
           case KEY -> "access one of the keys used as arguments";
           case CHANNEL -> "access one of the channels used as arguments";
-          case AUTH -> "come in";
+          case AUTH -> "authenticate";
         };
   }
 
@@ -34,7 +34,7 @@ record Denial(Kind kind, String what, int position) {
           case COMMAND -> "run the '" + what + "' command";
           case KEY -> "access the '" + what + "' key";
           case CHANNEL -> "access the '" + what + "' channel";
-          case AUTH -> "come in";
+          case AUTH -> "authenticate";
         };
   }
 
@@ -46,7 +46,7 @@ record Denial(Kind kind, String what, int position) {
           case COMMAND -> "execute the command or subcommand";
           case KEY -> "touch the specified keys";
           case CHANNEL -> "access one of the channels used as arguments";
-          case AUTH -> "come in";
+          case AUTH -> "authenticate";
         };
   }
 
@@ -56,7 +56,7 @@ record Denial(Kind kind, String what, int position) {
           case COMMAND -> "run this command or subcommand";
           case KEY -> "access at least one of the keys mentioned in the command arguments";
           case CHANNEL -> "publish to the channel mentioned in the command";
-          case AUTH -> "come in";
+          case AUTH -> "authenticate";
         };
   }
 

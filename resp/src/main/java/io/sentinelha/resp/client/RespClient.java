@@ -82,7 +82,8 @@ public final class RespClient implements AutoCloseable {
     RespClient client = new RespClient(host, port, connectMillis);
     if (password.isPresent() && !text(client.call("AUTH", password.get())).equals("OK")) {
       client.close();
-      throw new IOException("server " + port + " does not let us in");
+      throw new IOException(
+          "authentication to " + host + ":" + port + " failed: check the password");
     }
     return client;
   }

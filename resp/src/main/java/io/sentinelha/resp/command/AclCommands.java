@@ -114,9 +114,7 @@ public final class AclCommands {
     for (int i = 2; keeper != null && i < args.count(); i++) {
       if (args.length(i) > keeper.longestWord()) {
         throw CommandError.of(
-            "ERR A name or a rule may have "
-                + keeper.longestWord()
-                + " bytes at most: it is saved");
+            "ERR A user name or rule can have " + keeper.longestWord() + " bytes at most");
       }
     }
     try {

@@ -84,9 +84,7 @@ final class Ciphers {
     chosen.removeAll(banned);
     if (chosen.isEmpty()) {
       throw new IllegalArgumentException(
-          directive
-              + " names no cipher that this Java runtime finds safe: add one such as "
-              + safe.get(0));
+          directive + " names no cipher that this JVM enables: add one such as " + safe.get(0));
     }
     return new ArrayList<>(chosen);
   }

@@ -145,7 +145,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
           > Math.min(
               server.settings().queryBuffer.value(), Integer.MAX_VALUE - 2 * NetServer.INBOX)) {
         channel.config().setAutoRead(false); // The close is deferred.
-        log.warn("client {} sends more than client-query-buffer-limit allows", remote());
+        log.warn("closing client {}: client-query-buffer-limit exceeded", remote());
         server.end(this);
         return;
       }
@@ -168,7 +168,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     if (from.isClosing()) {
       return;
     }
-    log.warn("client {} is cut off: {}", remote(), CommandError.TOO_MUCH_AT_ONCE.text());
+    log.warn("closing client {}: {}", remote(), CommandError.TOO_MUCH_AT_ONCE.text());
     if (from.isHeldUp()) { // The client would mistake an error for the reply it is waiting for.
       channel.config().setAutoRead(false);
       server.end(this);
@@ -292,9 +292,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
   @SuppressWarnings("FutureReturnValueIgnored") // A failure closes the channel.
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     if (cause instanceof DecoderException && cause.getCause() != null) {
-      log.info("connection of {} failed: {}", remote(), cause.getCause().toString());
+      log.info("connection from {} failed: {}", remote(), cause.getCause().toString());
     } else if (!(cause instanceof IOException)) {
-      log.warn("connection of {} failed", remote(), cause);
+      log.warn("connection from {} failed", remote(), cause);
     }
     channel.close();
   }
@@ -427,9 +427,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements Transport
     boolean tooLong = soft && server.server().now() - softSinceMillis > 1000 * limit.softSeconds();
     if (tooLong || (limit.hard() > 0 && bytes > limit.hard())) {
       log.warn(
-          "client {} leaves {} bytes unread: cut off by client-output-buffer-limit; it may come back",
-          remote(),
-          bytes);
+          "closing client {}: {} unread bytes exceed client-output-buffer-limit", remote(), bytes);
       cutOff = true;
       to.closeAfterReply(); // Tells the running command to stop.
       dropPending();

@@ -205,8 +205,8 @@ public final class NetServer {
     }
     if (settings.protectedMode.value() && server.access().isOpen() && !Names.isLocal(channel)) {
       server.rejected("protected_mode");
-      return "-DENIED protected mode is on and no password is set: only clients of the same machine"
-          + " are served. Set requirepass, or protected-mode no if the network is trusted.\r\n";
+      return "-DENIED protected mode is on and no password is set: only local clients"
+          + " are accepted. Set requirepass, or protected-mode no if the network is trusted.\r\n";
     }
     return null;
   }
@@ -292,7 +292,7 @@ public final class NetServer {
         connections.forEach((client, connection) -> closeIfIdle(client, connection, idle));
       }
     } catch (RuntimeException e) {
-      log.error("the timer failed", e);
+      log.error("a periodic server task failed", e);
     }
   }
 

@@ -38,7 +38,7 @@ abstract class Pem extends SslContext {
       throw new InvalidKeyException(
           "the key in "
               + file
-              + " does not belong to the certificate, is damaged, or has another passphrase");
+              + " does not belong to the certificate, is damaged, or needs a different passphrase");
     }
     // As in OpenSSL, the passphrase is ignored if the key is not encrypted.
     return toPrivateKey(file, text.contains("ENCRYPTED") ? password : null);

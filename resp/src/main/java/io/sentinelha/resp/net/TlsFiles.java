@@ -137,7 +137,7 @@ public final class TlsFiles {
     }
     Throwable cause = e.getCause() == null ? e : e.getCause();
     return new IllegalArgumentException(
-        "certificate, key or authorities cannot be used: " + cause.getMessage(), e);
+        "cannot load the TLS certificate, key or CA certificates: " + cause.getMessage(), e);
   }
 
   private Optional<List<String>> ciphers() {
@@ -153,7 +153,7 @@ public final class TlsFiles {
     for (String word : words) {
       if (spoken.isEmpty() || !word.matches("(?i)TLSv1([.][123])?")) {
         throw new IllegalArgumentException(
-            "tls-protocols may name " + String.join(" and ", PROTOCOLS) + ", not " + word);
+            "tls-protocols supports " + String.join(" and ", PROTOCOLS) + ", not " + word);
       }
     }
     return spoken;
@@ -259,7 +259,7 @@ public final class TlsFiles {
     } else if (begin.isAfter(now)) {
       into.add(subject + " is not valid before " + begin + ": connections with it fail until then");
     } else if (end.isBefore(now.plus(SOON))) {
-      into.add(subject + " expires at " + end + ": replace it before, no restart is needed");
+      into.add(subject + " expires at " + end + ": replace it before then; no restart is needed");
     }
   }
 }

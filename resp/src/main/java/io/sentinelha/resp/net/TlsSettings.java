@@ -96,10 +96,10 @@ public final class TlsSettings {
     if (!state.equals(before)) {
       try {
         context = files().server();
-        log.info("certificates have changed and are in use for new connections");
+        log.info("reloaded the TLS certificates for new connections");
         warn();
       } catch (IllegalArgumentException e) {
-        log.warn("certificates have changed, and the old ones stay in use: {}", e.getMessage());
+        log.warn("cannot reload the TLS certificates, keeping the old ones: {}", e.getMessage());
       }
     }
   }
@@ -112,7 +112,7 @@ public final class TlsSettings {
   public SslContext context() {
     SslContext current = context;
     if (current == null) {
-      throw new IllegalStateException("no TLS");
+      throw new IllegalStateException("no TLS context: tls-port is not set");
     }
     return current;
   }
@@ -135,7 +135,8 @@ public final class TlsSettings {
         if (current == null) {
           throw e;
         }
-        log.warn("the old certificates stay in use for outgoing connections: {}", e.getMessage());
+        log.warn(
+            "cannot reload the TLS client certificates, keeping the old ones: {}", e.getMessage());
       }
       clientContext = current;
       clientSource = source;

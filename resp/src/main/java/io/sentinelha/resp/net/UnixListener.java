@@ -67,7 +67,7 @@ public final class UnixListener {
       return listener;
     } catch (IOException e) {
       listener.close(0);
-      throw new ListenException(file, "its mode cannot be set: " + e.getMessage(), e);
+      throw new ListenException(file, "cannot apply unixsocketperm: " + e.getMessage(), e);
     }
   }
 
@@ -83,7 +83,7 @@ public final class UnixListener {
       if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
         Object mode = Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
         if (((int) mode & 0170000) != 0140000) {
-          throw new ListenException(file, "something else than a socket is there", null);
+          throw new ListenException(file, "the path exists and is not a socket", null);
         }
         Files.delete(file);
       }

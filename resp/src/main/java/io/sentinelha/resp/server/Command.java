@@ -85,7 +85,7 @@ public final class Command {
     String[] columns = line.split("\\|", -1);
     if (columns.length < LEAST_COLUMNS || columns.length > MOST_COLUMNS) {
       throw new IllegalArgumentException(
-          "not " + LEAST_COLUMNS + " to " + MOST_COLUMNS + " columns: " + line);
+          "expected " + LEAST_COLUMNS + " to " + MOST_COLUMNS + " columns: " + line);
     }
     return new Command(columns);
   }

@@ -75,7 +75,7 @@ public abstract class CommandServer {
   protected final void complete() {
     List<String> missing = commands.withoutHandler();
     if (!missing.isEmpty()) {
-      throw new IllegalStateException("commands without code: " + missing);
+      throw new IllegalStateException("commands without a handler: " + missing);
     }
   }
 

@@ -60,12 +60,12 @@ public final class CommandTable {
     String container = command.container();
     if (container == null) {
       if (byName.put(command.name(), command) != null) {
-        throw new IllegalStateException("two commands are called " + command.name());
+        throw new IllegalStateException("duplicate command " + command.name());
       }
     } else {
       Command parent = byName.get(container);
       if (parent == null) {
-        throw new IllegalStateException(command + " stands before its container");
+        throw new IllegalStateException(command + " is declared before its container command");
       }
       parent.add(command);
     }

@@ -139,7 +139,7 @@ public class Dispatcher {
     if (now - lastHttpNanos >= HTTP_WARNING_NANOS) {
       lastHttpNanos = now;
       log.warn(
-          "HTTP on the port of Redis from {}: connection closed; possibly a cross-protocol attack",
+          "closing client {}: it sent an HTTP request, possibly a cross-protocol attack",
           client.transport().remote());
     }
     client.transport().close();

@@ -42,7 +42,7 @@ public final class Registry {
   public Registry on(String fullName, Handler handler) {
     Command command = server.commands().named(fullName);
     if (command == null) {
-      throw new IllegalStateException("no table has a command " + fullName);
+      throw new IllegalStateException("no command table declares " + fullName);
     }
     command.handler(handler);
     return this;

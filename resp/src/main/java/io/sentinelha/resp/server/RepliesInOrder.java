@@ -38,7 +38,7 @@ final class RepliesInOrder implements Outlet {
       return order;
     }
     if (present != null) {
-      throw new IllegalStateException("replies are held back by something else");
+      throw new IllegalStateException("the client already has a different reply gate");
     }
     client.reply().drain(); // Earlier replies need not wait.
     RepliesInOrder order = new RepliesInOrder(client);

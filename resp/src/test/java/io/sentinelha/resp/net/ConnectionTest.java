@@ -152,7 +152,7 @@ final class ConnectionTest {
         client.send(bytes + "\r\nPING\r\n").expectEnd();
       }
     }
-    assertThat(Logs.lines()).filteredOn(line -> line.contains("HTTP on the port")).hasSize(1);
+    assertThat(Logs.lines()).filteredOn(line -> line.contains("sent an HTTP request")).hasSize(1);
   }
 
   @Test

@@ -77,9 +77,9 @@ final class ListenTest {
   @Test
   void onlyASocketIsReplacedByASocket(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("precious"), "data");
-    assertRefused(file, "something else than a socket is there");
+    assertRefused(file, "the path exists and is not a socket");
     assertThat(file).hasContent("data");
-    assertRefused(folder, "something else than a socket is there");
+    assertRefused(folder, "the path exists and is not a socket");
     assertRefused(folder.resolve("missing/s.sock"), "missing/s.sock: No such file or directory");
     assertRefused(folder.resolve("x".repeat(108)), " bytes), must be under 108");
   }

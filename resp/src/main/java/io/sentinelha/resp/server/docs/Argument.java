@@ -90,7 +90,7 @@ public record Argument(
         at++;
       }
       if (from == at) {
-        throw new IllegalArgumentException("no arguments: " + text);
+        throw new IllegalArgumentException("malformed argument list: " + text);
       }
       return text.substring(from, at);
     }
