@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What may depend on what. */
+/** Enforces the allowed dependencies between the module's packages. */
 final class ArchitectureTest {
 
   private static final JavaClasses OURS =
@@ -20,7 +20,7 @@ final class ArchitectureTest {
           .importPackages("io.sentinelha.resp");
 
   @Test
-  void respKnowsOnlyTheJdkNettyAndSlf4j() {
+  void moduleDependsOnlyOnTheJdkNettyAndSlf4j() {
     classes()
         .should()
         .onlyDependOnClassesThat()
@@ -36,14 +36,17 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theCodecKnowsNothingElse() {
+  void codecDependsOnNoOtherPackage() {
     assertUses("io.sentinelha.resp", List.of());
     assertUses("io.sentinelha.resp.config", List.of("io.sentinelha.resp"));
   }
 
-  /** Users and sockets know the server, commands know users, and nobody knows the commands. */
+  /**
+   * {@code acl} and {@code net} use {@code server}, {@code command} uses {@code acl}, and no
+   * package uses {@code command}.
+   */
   @Test
-  void theArrowsPointOneWay() {
+  void packageDependenciesAreLayered() {
     List<String> below = List.of("io.sentinelha.resp", "io.sentinelha.resp.config");
     assertUses("io.sentinelha.resp.server..", with(below, "io.sentinelha.resp.server.."));
     List<String> server = with(below, "io.sentinelha.resp.server..");
@@ -59,7 +62,7 @@ final class ArchitectureTest {
     return all;
   }
 
-  /** A package uses itself, libraries and these. */
+  /** Asserts that the packages use only themselves, libraries and {@code others}. */
   private static void assertUses(String packages, List<String> others) {
     List<String> allowed = with(others, packages);
     allowed.addAll(List.of("java..", "io.netty..", "org.slf4j..", "org.jspecify.."));
@@ -84,7 +87,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void onlySocketsSeeNetty() {
+  void serverLogicDoesNotUseNetty() {
     noClasses()
         .that()
         .resideInAnyPackage(
@@ -96,7 +99,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void nothingStaticChanges() {
+  void staticFieldsAreFinal() {
     noFields().that().areStatic().should().notBeFinal().check(OURS);
   }
 }

@@ -20,7 +20,7 @@ final class BuffersTest {
   }
 
   @Test
-  void aLargeArrayIsLentAgainAndToOneAtATime() {
+  void pooledArrayIsReusedByOneCallerAtATime() {
     byte[] first = buffers.take(10_000);
     assertThat(buffers.take(10_000)).isNotSameAs(first);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 final class ByteTextTest {
 
   @Test
-  void utf8IsTheTextThatItMeans() {
+  void validUtf8IsDecoded() {
     String text = "pass \u00e9\u20ac\ud83d\ude80\ufffd";
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 
@@ -19,7 +19,7 @@ final class ByteTextTest {
   }
 
   @Test
-  void everyOtherByteStandsForItself() {
+  void invalidBytesAreEscaped() {
     byte[] bytes = {'a', (byte) 0xe9, 'b', (byte) 0xc3};
 
     assertThat(ByteText.of(bytes)).isEqualTo("a\udce9b\udcc3");
@@ -27,7 +27,7 @@ final class ByteTextTest {
   }
 
   @Test
-  void allBytesComeBack() {
+  void arbitraryBytesRoundTrip() {
     SplittableRandom random = new SplittableRandom(5);
     int[] special = {0xc3, 0xa9, 0xed, 0xa0, 0x80, 0xf0, 0x9f, 0x9a, 0xb2, 0xff, 'x'};
     for (int round = 0; round < 50_000; round++) {

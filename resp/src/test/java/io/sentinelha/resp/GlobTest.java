@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Patterns as Redis understands them. */
+/** Tests Redis glob patterns. */
 final class GlobTest {
 
   @ParameterizedTest

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class QuotedWordsTest {
 
-  /** Words end before it, so nothing would ever be read but words without a letter. */
+  /** A NUL also ends a token, so without this rule the parser would read empty tokens forever. */
   @ParameterizedTest
   @ValueSource(strings = {"a b", "a b\0", "a b\0c d", "  a  b \0\0"})
   void aZeroByteEndsTheLine(String line) {

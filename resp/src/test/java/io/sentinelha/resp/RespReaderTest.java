@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Reading replies, however the network cuts them. */
+/** Tests reply parsing, with the input split at arbitrary points. */
 final class RespReaderTest {
 
   private static final String STREAM =
@@ -68,7 +68,7 @@ final class RespReaderTest {
 
   @ParameterizedTest(name = "{0} bytes at a time")
   @ValueSource(ints = {1, 2, 3, 7, 1000})
-  void valuesDoNotDependOnHowTheNetworkCutThem(int size) throws ProtocolException {
+  void fragmentationDoesNotChangeValues(int size) throws ProtocolException {
     assertThat(read(STREAM, size, ReplyLimits.DEFAULT)).isEqualTo(VALUES);
   }
 
@@ -90,7 +90,7 @@ final class RespReaderTest {
   }
 
   @Test
-  void whatIsAnnouncedIsNotAllocated() throws ProtocolException {
+  void announcedSizesAreNotPreallocated() throws ProtocolException {
     RespReader reader = new RespReader(ReplyLimits.DEFAULT);
     ByteBuf in = Chunks.buffer("*16000000\r\n:1\r\n$500000000\r\n");
     assertThat(reader.read(in)).isEmpty();
@@ -111,14 +111,14 @@ final class RespReaderTest {
         "$-2\r\n", "*-2\r\n", "%-1\r\n", "~-1\r\n", "$1\r\nabc", "#x\r\n", "_x\r\n", ",abc\r\n",
         ",1d\r\n", ",0x1p3\r\n", "(1.5\r\n", "=3\r\nabc\r\n", "=5\r\nabcde\r\n", "|1\r\n", "$?\r\n"
       })
-  void whatIsNotRespIsRefused(String bytes) {
+  void malformedRepliesAreRejected(String bytes) {
     assertThatExceptionOfType(ProtocolException.class)
         .isThrownBy(() -> read(":1\r\n" + bytes, 1, ReplyLimits.DEFAULT))
         .satisfies(e -> assertThat(e.offset()).isEqualTo(4));
   }
 
   @Test
-  void anErrorHasACodeWord() {
+  void errorCodeIsTheFirstToken() {
     assertThat(new ErrorReply("NOAUTH Authentication required.").code()).isEqualTo("NOAUTH");
     assertThat(new ErrorReply("ERR").code()).isEqualTo("ERR");
   }

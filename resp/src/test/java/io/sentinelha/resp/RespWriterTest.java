@@ -14,11 +14,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the writer writes, in both protocols. */
+/** Tests the writer's output in RESP2 and RESP3. */
 final class RespWriterTest {
 
   @Test
-  void stringsAndErrorsAreLines() {
+  void simpleStringsAndErrorsStayOnOneLine() {
     both(w -> w.ok(), "+OK\r\n");
     both(w -> w.simple("PONG"), "+PONG\r\n");
     both(w -> w.simple("a\r\nb"), "+a  b\r\n");
@@ -115,7 +115,7 @@ final class RespWriterTest {
     "-Infinity, -inf",
     "NaN, nan"
   })
-  void doublesAreShort(double value, String text) {
+  void doublesUseTheShortestForm(double value, String text) {
     assertThat(Doubles.shortest(value)).isEqualTo(text);
   }
 

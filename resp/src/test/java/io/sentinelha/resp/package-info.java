@@ -1,7 +1,4 @@
-/**
- * Tests of the codec: what every frame looks like, how bytes may be cut, what is refused, and that
- * no input whatever does harm.
- */
+/** Tests of the RESP codec: encodings, fragmented input, invalid input and fuzzing. */
 @NullMarked
 package io.sentinelha.resp;
 

@@ -9,7 +9,7 @@ import org.slf4j.helpers.AbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LoggingEventAware;
 
-/** Listens to our own packages at every level, and to nobody else. */
+/** Captures all levels for the project's packages and ignores other loggers. */
 final class CapturingLogger extends AbstractLogger implements LoggingEventAware {
   @Serial private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,10 @@ package io.sentinelha.resp.logs;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What was logged by our packages: level, message, keys with values, kind of failure. */
+/**
+ * The captured log lines of the project's packages: level, message, key-value pairs and exception
+ * type.
+ */
 public final class Logs {
 
   private static final List<String> LINES = new CopyOnWriteArrayList<>();

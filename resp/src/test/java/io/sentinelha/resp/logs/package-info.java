@@ -1,4 +1,4 @@
-/** A logger for tests that remembers what it was told. */
+/** An SLF4J provider that captures log output for tests. */
 @NullMarked
 package io.sentinelha.resp.logs;
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The life of one connection, and its end. */
+/** Tests the lifecycle of a connection: reply order, half-closing, protocol errors and limits. */
 final class ConnectionTest {
 
   private final TestServer server;
@@ -36,7 +36,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aRequestMayTakeItsTime() {
+  void requestMayArriveInPieces() {
     try (TestClient slow = server.client();
         TestClient other = server.client()) {
       String request = "*2\r\n$4\r\nECHO\r\n$5\r\nhello\r\n";
@@ -49,7 +49,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aClientThatIsDoneTalkingGetsAllItsReplies() {
+  void halfClosedClientGetsAllItsReplies() {
     try (TestClient client = server.client()) {
       client.send("PING\r\n".repeat(5000)).endOutput();
       client.expect("+PONG\r\n".repeat(5000)).expectEnd();
@@ -57,7 +57,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void halfARequestIsForgottenWithItsConnection() {
+  void partialRequestIsDiscardedOnDisconnect() {
     try (TestClient client = server.client()) {
       client.send("*2\r\n$4\r\nECHO\r\n$5\r\nhe").endOutput().expectEnd();
     }
@@ -72,7 +72,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aConnectionThatEndsWithAReplyWaitsForIt() throws Exception {
+  void closingConnectionWaitsForItsLastReply() throws Exception {
     try (TestClient client = server.client()) {
       client.send("last\r\nping\r\n");
       server.promise().complete(reply -> reply.simple("now"));
@@ -81,7 +81,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aReplyThatIsPutOffHoldsBackThoseBehindIt() throws Exception {
+  void deferredReplyBlocksLaterRequests() throws Exception {
     try (TestClient client = server.client();
         TestClient other = server.client()) {
       client.send("ping a\r\nlater\r\nping b\r\n").expect("$1\r\na\r\n");
@@ -93,7 +93,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aReplyThatIsPutOffReachesWhoSaysNothingMore() throws Exception {
+  void deferredReplyReachesAHalfClosedClient() throws Exception {
     try (TestClient client = server.client()) {
       client.send("later\r\nping\r\n").endOutput();
       server.promise().complete(reply -> reply.simple("now"));
@@ -102,7 +102,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void repliesThatAreLeftOpenLetTheNextRequestsRunAndKeepTheirOrder() throws Exception {
+  void pipelinedRepliesKeepTheirOrderWhileLaterRequestsRun() throws Exception {
     try (TestClient client = server.client()) {
       client.send("ping a\r\nsoon\r\nping b\r\nsoon\r\nping c\r\n").expect("$1\r\na\r\n");
       OpenReply first = server.openReply();
@@ -114,7 +114,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aConnectionEndsAfterTheRepliesThatAreLeftOpen() throws Exception {
+  void connectionClosesOnlyAfterPipelinedReplies() throws Exception {
     try (TestClient client = server.client()) {
       client.send("soon\r\nsoon\r\nquit\r\n");
       OpenReply first = server.openReply();
@@ -125,7 +125,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void whoWantsNoReplyGetsNoneLaterEither() throws Exception {
+  void clientReplyModeAlsoSuppressesLateReplies() throws Exception {
     try (TestClient client = server.client()) {
       client.send("client reply skip\r\nsoon\r\nping\r\n");
       server.openReply().complete(reply -> reply.simple("now"));
@@ -134,7 +134,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aReplyForWhoHasGoneIsDropped() throws Exception {
+  void replyForADisconnectedClientIsDropped() throws Exception {
     Deferred promise;
     try (TestClient client = server.client()) {
       client.send("later\r\n");
@@ -146,7 +146,7 @@ final class ConnectionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"POST / HTTP/1.1\r\n", "host: example.org\r\n", "*1\r\n$4\r\npost\r\n"})
-  void whoSpeaksHttpIsCutOffWithoutAWord(String bytes) {
+  void httpClientIsDisconnectedWithoutAReply(String bytes) {
     for (int i = 0; i < 3; i++) {
       try (TestClient client = server.client()) {
         client.send(bytes + "\r\nPING\r\n").expectEnd();
@@ -156,7 +156,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aProtocolErrorIsToldBehindTheRepliesAndEndsTheConnection() {
+  void protocolErrorFollowsEarlierRepliesAndClosesTheConnection() {
     try (TestClient client = server.client()) {
       client
           .send("PING\r\n*1\r\nPING\r\nPING\r\n")
@@ -175,7 +175,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void whatClientsSendDoesNotGetIntoTheLog() {
+  void clientDataIsNotLogged() {
     try (TestClient client = server.client()) {
       client.request("auth", "s3cret").read();
       client.request("s3cret", "s3cret").read();
@@ -207,7 +207,7 @@ final class ConnectionTest {
   }
 
   @Test
-  void aClientTellsWhichLibraryItIs() {
+  void clientSetinfoRecordsTheLibrary() {
     try (TestClient client = server.client()) {
       client.expect("+OK\r\n", "client", "setinfo", "lib-name", "jedis");
       client.expect("+OK\r\n", "client", "setinfo", "LIB-VER", "8.0.2");
@@ -225,7 +225,8 @@ final class ConnectionTest {
       try {
         client.send("$900000\r\n" + "x".repeat(400_000));
       } catch (UncheckedIOException e) {
-        assertThat(e).hasCauseInstanceOf(SocketException.class); // It has hung up already.
+        // The server has already closed it.
+        assertThat(e).hasCauseInstanceOf(SocketException.class);
       }
       client.expectEnd();
     }

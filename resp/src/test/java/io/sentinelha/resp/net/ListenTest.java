@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where a server listens. */
+/** Tests binding to TCP addresses and Unix sockets. */
 final class ListenTest {
 
   @ParameterizedTest
@@ -31,14 +31,14 @@ final class ListenTest {
         "no-such-host.invalid | cannot listen on no-such-host.invalid port 0: unknown host",
         "-192.0.2.77 | cannot listen on -192.0.2.77 port 0: no address is available"
       })
-  void anAddressThatTheMachineDoesNotHaveIsAnError(String bind, String message) {
+  void unavailableAddressIsAnError(String bind, String message) {
     assertThatExceptionOfType(ListenException.class)
         .isThrownBy(() -> new TestServer(Map.of("bind", bind)))
         .withMessage(message);
   }
 
   @Test
-  void oneThatMayBeMissingIsPassedOver() throws Exception {
+  void unavailableOptionalAddressIsSkipped() throws Exception {
     try (TestServer server = new TestServer(Map.of("bind", "-192.0.2.77 127.0.0.1"));
         TestClient client = server.client()) {
       client.expect("+PONG\r\n", "ping");
@@ -66,7 +66,7 @@ final class ListenTest {
     assertThat(socket).doesNotExist();
   }
 
-  /** As a process does that is killed: the file stays, and nobody answers. */
+  /** Leaves a stale socket file, as a killed process does. */
   private static void leaveBehind(Path socket) throws Exception {
     try (ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       dead.bind(UnixDomainSocketAddress.of(socket));
@@ -75,7 +75,7 @@ final class ListenTest {
   }
 
   @Test
-  void onlyASocketIsReplacedByASocket(@TempDir Path folder) throws Exception {
+  void unixSocketDoesNotReplaceOtherFiles(@TempDir Path folder) throws Exception {
     Path file = Files.writeString(folder.resolve("precious"), "data");
     assertRefused(file, "the path exists and is not a socket");
     assertThat(file).hasContent("data");
@@ -99,7 +99,7 @@ final class ListenTest {
     "1:0:2:0:3:0:4:0, 1:0:2:0:3:0:4:0",
     "1:2:3:4:5:6:0:0, 1:2:3:4:5:6::"
   })
-  void ipv6AddressesAreWrittenShort(String full, String compressed) {
+  void ipv6AddressesAreCompressed(String full, String compressed) {
     assertThat(Names.of(new InetSocketAddress(full, 1), null)).isEqualTo("[" + compressed + "]:1");
   }
 }

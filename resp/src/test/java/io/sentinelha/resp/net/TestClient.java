@@ -18,7 +18,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Optional;
 
-/** A client that waits for every answer. Strings are bytes: one character each. */
+/** A blocking test client. Its strings have one character per byte. */
 public final class TestClient implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 10_000;
@@ -100,18 +100,18 @@ public final class TestClient implements AutoCloseable {
     }
   }
 
-  /** Reads exactly these bytes. */
+  /** Expects exactly these bytes. */
   public TestClient expect(String bytes) {
     assertThat(take(bytes.length())).isEqualTo(bytes);
     return this;
   }
 
-  /** Sends one request and reads exactly these bytes. */
+  /** Sends one request and expects exactly these bytes. */
   public TestClient expect(String bytes, String... words) {
     return request(words).expect(bytes);
   }
 
-  /** Reads so many bytes, or fewer if the connection ends before. */
+  /** Reads {@code count} bytes, or fewer if the connection ends first. */
   public String take(int count) {
     while (received.readableBytes() < count && receive() >= 0) {
       received.discardSomeReadBytes();
@@ -121,12 +121,12 @@ public final class TestClient implements AutoCloseable {
         .toString();
   }
 
-  /** Reads to the end of the connection, and finds nothing before. */
+  /** Expects the connection to end without further data. */
   public void expectEnd() {
     assertThat(take(1)).isEmpty();
   }
 
-  /** Says that nothing more will be sent. */
+  /** Half-closes the connection. */
   public TestClient endOutput() {
     try {
       socket.shutdownOutput();
@@ -141,7 +141,7 @@ public final class TestClient implements AutoCloseable {
       InputStream in = socket.getInputStream();
       return received.writeBytes(in, 64 << 10);
     } catch (SocketException e) {
-      return -1; // Reset: an end as well.
+      return -1; // A reset also ends the connection.
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A server with commands that fail, take their time, and answer much. */
+/** A test server with commands that fail, defer their replies, or send large replies. */
 final class TestServer implements AutoCloseable {
 
   private static final Identity IDENTITY = new Identity("7.0.15", "sentinel", Optional.empty());
@@ -31,7 +31,7 @@ final class TestServer implements AutoCloseable {
   }
 
   /**
-   * A server on a port that the machine chooses.
+   * Starts a server on an ephemeral port.
    *
    * @param settings directives by name
    */
@@ -62,12 +62,12 @@ final class TestServer implements AutoCloseable {
             });
   }
 
-  /** The next reply that was put off. */
+  /** The next reply that blocks its client. */
   Deferred promise() throws InterruptedException {
     return next(promises);
   }
 
-  /** The next reply that was left open. */
+  /** The next reply that lets its client continue. */
   OpenReply openReply() throws InterruptedException {
     return next(open);
   }

@@ -1,4 +1,4 @@
-/** Tests over real sockets: order of replies, the ends of connections, listening. */
+/** Tests over real sockets: reply order, closing connections, and listening. */
 @NullMarked
 package io.sentinelha.resp.net;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** When the collector is waited for, with a heap of 1,000 MiB whose collections take 100 ns. */
+/** Tests when a GC is forced, with a fake heap of 1,000 MiB whose collections take 100 ns. */
 final class HeapRoomTest {
 
   private static final long MIB = 1 << 20;
@@ -13,7 +13,7 @@ final class HeapRoomTest {
   private final HeapRoom room = new HeapRoom(heap);
 
   @Test
-  void garbageIsCollectedOnlyWhenItIsInTheWay() {
+  void collectsOnlyWhenTheHeapIsNearlyFull() {
     heap.garbage = 800 * MIB;
 
     assertThat(room.has(50 * MIB)).isTrue();
@@ -23,13 +23,13 @@ final class HeapRoomTest {
   }
 
   @Test
-  void whatCanNeverFitCostsNoCollection() {
+  void oversizedAllocationIsRejectedWithoutGc() {
     assertThat(room.has(950 * MIB)).isFalse();
     assertThat(heap.collections).isZero();
   }
 
   @Test
-  void aCollectionInVainIsNotRepeatedAtOnce() {
+  void unsuccessfulGcIsNotRepeatedAtOnce() {
     heap.live = 800 * MIB;
     assertThat(room.has(200 * MIB)).isFalse();
 
@@ -44,7 +44,7 @@ final class HeapRoomTest {
   }
 
   @Test
-  void aRefusalDoesNotStandForLess() {
+  void rejectionDoesNotApplyToSmallerAllocations() {
     heap.live = 800 * MIB;
     assertThat(room.has(200 * MIB)).isFalse();
 
@@ -53,7 +53,7 @@ final class HeapRoomTest {
   }
 
   @Test
-  void aWriteNeedsRoomForItsCopies() {
+  void writeNeedsMemoryForItsCopies() {
     assertThat(room.carries(150 * MIB)).isTrue();
     assertThat(room.carries(200 * MIB)).isFalse();
   }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class HistogramTest {
 
   @Test
-  void percentilesAreTrueWithinAPercent() {
+  void percentilesAreAccurateToOnePercent() {
     Histogram histogram = new Histogram();
     for (int i = 1; i <= 100_000; i++) {
       histogram.add(i * 1000L);
@@ -19,7 +19,7 @@ final class HistogramTest {
   }
 
   @Test
-  void valuesAreCountedUpToAStepAndWhatIsNotToldApartFromIt() {
+  void cumulativeCountIncludesTheWholeBucket() {
     Histogram histogram = new Histogram();
     histogram.add(0);
     histogram.add(1024);
