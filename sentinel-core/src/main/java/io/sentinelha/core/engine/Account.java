@@ -10,23 +10,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What one supervisor saw and did in one attempt to fail a primary over: its own, or another's as
- * far as it was noticed here. Or what it saw of a restart after which the primary lacked data, and
- * nobody took its place. Moments are of this engine's clock.
+ * One supervisor's record of a failover attempt, its own or a peer's, as shown by {@code sentinel
+ * explain}. It also records a master restart that lost data without a failover. Times are on the
+ * engine's clock.
  *
- * @param epoch of the attempt; together with the primary's name it is the same on every supervisor
- * @param supervisor who tells
- * @param reason why nothing came of it, or what the outcome rests on; may be empty
- * @param from where the primary was
- * @param leader who led it; empty when that is not known here
- * @param quorum supervisors that must agree that the primary is down
- * @param voters supervisors that may vote, the dead included
+ * @param epoch with the master's name, it identifies the attempt on every supervisor
+ * @param supervisor the id of the recording supervisor
+ * @param reason why the attempt failed, or what the outcome is based on; may be empty
+ * @param from the former master
+ * @param leader empty if unknown
+ * @param quorum supervisors that must agree that the master is down
+ * @param voters supervisors that may vote, including those that are down
  * @param needed votes that a leader needs
- * @param lastSignOfLife of the primary; -1 when this supervisor never had one
- * @param timeline in the order in which it happened
- * @param omitted moments that are not in the timeline because it would have become too long
- * @param supervisors addresses of the other supervisors that were known, by id
- * @param restart names the primary's new life if this is about a restart; otherwise empty
+ * @param lastSignOfLife the master's last valid reply; -1 if there was none
+ * @param timeline oldest first
+ * @param omitted entries dropped because of the size limits
+ * @param supervisors the peers' addresses by id
+ * @param restart the master's new run ID if this records a restart; otherwise empty
  */
 public record Account(
     String primary,
@@ -60,19 +60,18 @@ public record Account(
     supervisors = Collections.unmodifiableMap(new LinkedHashMap<>(supervisors));
   }
 
-  /** The part that the telling supervisor had in it. */
+  /** The recording supervisor's role in the failover. */
   public enum Standing {
-    /** It was elected, or ordered to do it. */
+    /** It was elected, or an operator forced the failover on it. */
     LEADER,
-    /** It wanted to lead. */
     CANDIDATE,
-    /** It gave its vote to another. */
+    /** It voted for a peer. */
     VOTER,
-    /** It heard of it when all was done. */
+    /** It learned of the failover afterwards. */
     OBSERVER
   }
 
-  /** Why the telling supervisor found that the primary had to be replaced. */
+  /** Why the recording supervisor considered a failover necessary. */
   public enum Cause {
     SILENCE("no valid answer to pings"),
     REFUSED("connections refused or reset"),
@@ -98,17 +97,17 @@ public record Account(
 
   public enum Outcome {
     UNDER_WAY,
-    /** There is a new primary. */
+    /** There is a new master. */
     SWITCHED,
-    /** It was given up; a later attempt has an account of its own. */
+    /** A later attempt has its own record. */
     ABORTED,
-    /** There was none: the primary came back by itself. */
+    /** The master restarted, and no failover took place. */
     STAYED,
     /** A view change of a lossless group confirmed the same master. */
     KEPT
   }
 
-  /** What happened at one moment. */
+  /** The kind of a timeline entry. */
   public enum What {
     DOWN,
     UP_AGAIN,
@@ -136,30 +135,30 @@ public record Account(
     ABORTED,
     FORMER_IS_BACK,
     HELD_BACK,
-    /** The primary's process is another one. */
+    /** The master has a new run ID. */
     RESTARTED,
-    /** An operator changed a setting while the primary was down. */
+    /** An operator changed a setting while the master was down. */
     SETTING_CHANGED,
-    /** A replica says that it is a primary, and not by this supervisor's order. */
+    /** A replica reports the master role, though this supervisor did not promote it. */
     CLAIMS_ROLE,
     /** The state could not be saved, so this supervisor's vote was not given. */
     NOT_SAVED
   }
 
   /**
-   * One line of the timeline.
+   * One entry of the timeline.
    *
    * @param subject the address of a data node or the id of a supervisor; may be empty
-   * @param details figures, in words; may be empty
+   * @param details text for operators; may be empty
    */
   public record Moment(long at, What what, String subject, String details) {}
 
   /**
-   * How one supervisor voted in this epoch, as far as the telling one knows.
+   * One supervisor's vote in this epoch, as far as the recording supervisor knows it.
    *
-   * @param candidate whom it voted for; empty unless {@code state} is GIVEN
-   * @param askedAt when it was asked by the telling supervisor; -1 if it was not
-   * @param answeredAt when the vote was given or heard of; -1 if it was not
+   * @param candidate empty unless {@code state} is GIVEN
+   * @param askedAt when the vote was requested; -1 if it was not
+   * @param answeredAt when the vote was given or received; -1 if it was not
    */
   public record Vote(
       String voter, State state, Optional<String> candidate, long askedAt, long answeredAt) {
@@ -174,33 +173,29 @@ public record Account(
     }
   }
 
-  /**
-   * What the choice of a replica came to for one of them.
-   *
-   * @param reason with the figures on which it rests
-   */
+  /** The result of replica selection for one replica, with the reason. */
   public record Verdict(Endpoint replica, Judgement judgement, String reason) {
 
     public enum Judgement {
       CHOSEN,
-      /** Fit, but another one is better. */
+      /** Eligible, but another replica is better. */
       PASSED_OVER,
       EXCLUDED
     }
   }
 
   /**
-   * What of the former primary's stream of writes the new one lacks. Offsets count bytes, the
-   * server's own heartbeats and the supervisors' hellos among them.
+   * The part of the former master's replication stream that the new master lacks. Offsets count
+   * bytes, including replication pings and hellos.
    *
-   * @param formerOffset how far the former primary is known to have come
-   * @param knownFrom where that is known from
-   * @param knownAt when it was so far
-   * @param keptOffset up to which byte the new primary continues that stream
-   * @param bytes what is lost, at least; empty when nothing that was compared says how much
-   * @param isExact whether {@code bytes} are all: the former primary took nothing behind its offset
-   * @param missingFrom the last moment from before which nothing is missing; -1 when none is known
-   * @param missingUntil when the former primary's writes had ended; -1 when that is not known
+   * @param formerOffset the highest known offset of the former master
+   * @param knownFrom the source of that offset
+   * @param knownAt when that offset was seen
+   * @param keptOffset up to which offset the new master has that stream
+   * @param bytes a lower bound of the loss; empty if unknown
+   * @param isExact whether the former master wrote nothing after {@code formerOffset}
+   * @param missingFrom all writes before this time were kept; -1 if unknown
+   * @param missingUntil when the former master stopped accepting writes; -1 if unknown
    */
   public record Loss(
       OptionalLong formerOffset,
@@ -212,11 +207,11 @@ public record Account(
       long missingFrom,
       long missingUntil) {
 
-    /** What the figure is worth. */
+    /** How precise the number of lost bytes is. */
     public enum Certainty {
       EXACT,
       AT_LEAST,
-      /** Anything from nothing to all that was written in that time. */
+      /** Anything from none to all of the writes in the window. */
       UNKNOWN
     }
 
@@ -227,7 +222,7 @@ public record Account(
       return bytes.orElse(0) > 0 ? Certainty.AT_LEAST : Certainty.UNKNOWN;
     }
 
-    /** For how long writes were taken that may be missing; empty when an end is not known. */
+    /** The length of the period in which writes may be lost; empty if unknown. */
     public OptionalLong window() {
       return missingFrom < 0 || missingUntil < missingFrom
           ? OptionalLong.empty()
@@ -252,7 +247,7 @@ public record Account(
     }
   }
 
-  /** Parts of a failover that take time. */
+  /** The phases of a failover whose duration is reported. */
   public enum Phase {
     DETECTION,
     AGREEMENT,
@@ -264,7 +259,7 @@ public record Account(
     RECONFIGURATION
   }
 
-  /** The same with what became known later. */
+  /** Returns a copy with a newer loss estimate and an optional timeline entry. */
   public Account with(Optional<Moment> moment, Loss newLoss) {
     List<Moment> longer = new ArrayList<>(timeline);
     moment.ifPresent(longer::add);
@@ -292,14 +287,14 @@ public record Account(
         restart);
   }
 
-  /** A name that is the same on every supervisor. */
+  /** An id that is the same on every supervisor. */
   public String id() {
     return restart.isEmpty()
         ? primary + ":" + epoch
         : primary + ":restart-" + restart.substring(0, Math.min(SHORT_ID, restart.length()));
   }
 
-  /** How long each phase took, in milliseconds; those that did not come to their end are absent. */
+  /** The duration of each completed phase, in milliseconds. */
   public Map<Phase, Long> phases() {
     Map<Phase, Long> phases = new EnumMap<>(Phase.class);
     long down = last(What.DOWN);
@@ -318,7 +313,7 @@ public record Account(
     return Collections.unmodifiableMap(phases);
   }
 
-  /** From the last sign of life, or from the order, to the new primary being known and durable. */
+  /** Milliseconds from the last valid reply, or the command, until the new master was saved. */
   public OptionalLong outage() {
     long start = cause == Cause.ORDERED ? first(What.CANDIDATE) : lastSignOfLife;
     long end = last(What.SAVED) >= 0 ? last(What.SAVED) : last(What.SWITCHED);

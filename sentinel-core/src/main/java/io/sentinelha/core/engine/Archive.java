@@ -6,29 +6,25 @@ import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Where an engine's state goes, or where it comes from. The same calls in the same order do both: a
- * saving archive takes note of what it is given and returns it; a loading one ignores that and
- * returns what was noted. So each part of the engine names each of its fields once:
+ * Saves or loads an engine's state for a checkpoint. The same calls do both: when saving, a method
+ * writes its argument and returns it; when loading, it ignores the argument and returns the stored
+ * value. So each class lists its fields only once:
  *
  * <pre>
  * downSince = archive.number(downSince);
  * </pre>
  *
- * <p>Values are records, enums and texts of this package and of {@code quorum}, and whatever stands
- * in their components.
+ * <p>Supported values are strings, and the records and enums of the engine and of {@code quorum}.
  */
 public interface Archive {
 
-  /** Whether fields are to be overwritten with what was noted. */
   boolean isLoading();
 
   long number(long value);
 
   boolean flag(boolean value);
 
-  /**
-   * @param type the static type of the field: how it is written depends on it
-   */
+  /** {@code type} is the field's static type, which determines the encoding. */
   <T> T value(Class<T> type, T value);
 
   <T> Optional<T> optional(Class<T> type, Optional<T> value);
@@ -36,13 +32,13 @@ public interface Archive {
   <T> List<T> list(Class<T> type, List<T> value);
 
   /**
-   * From here on, a component of this type stands for something that is archived elsewhere.
+   * From now on, stores values of this type as references to objects that are stored elsewhere.
    *
-   * @param find must find everything that was given out by {@code name}
+   * @param find the inverse of {@code name}
    */
   <T> void references(Class<T> type, ToLongFunction<T> name, LongFunction<T> find);
 
-  /** For a list that is filled rather than replaced. */
+  /** Saves or loads a mutable list in place. */
   default <T> void passAll(Class<T> type, List<T> values) {
     List<T> all = list(type, List.copyOf(values));
     if (isLoading()) {
@@ -51,7 +47,6 @@ public interface Archive {
     }
   }
 
-  /** For counts: like {@link #number(long)}. */
   default int small(int value) {
     return Math.toIntExact(number(value));
   }

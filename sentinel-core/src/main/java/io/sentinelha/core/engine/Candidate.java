@@ -4,14 +4,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Who wants to be voted for, as supervisors ask each other: the id, and between members of a
- * cluster also the version of the voters whom the candidate means, behind a slash. Where failovers
- * may not begin by themselves, the word {@code /ordered} follows if an operator wants this one. The
- * request has as many arguments as in Redis Sentinel, whichever it is.
+ * The candidate argument of a vote request: {@code ID[/ELECTORATE][/ordered]}. The suffixes extend
+ * the id so that the request has as many arguments as in Redis Sentinel.
  *
- * @param id {@code *} for nobody
- * @param electorate 0 when there was no agreement on the voters
- * @param ordered whether an operator wants the failover
+ * @param id {@code *} if no vote is requested
+ * @param electorate the version of the cluster's member list; 0 without a cluster
+ * @param ordered whether an operator requested the failover, which overrides a pause
  */
 public record Candidate(String id, long electorate, boolean ordered) {
 
@@ -19,12 +17,12 @@ public record Candidate(String id, long electorate, boolean ordered) {
   private static final Pattern OF_OURS =
       Pattern.compile("([0-9a-f]{40})(?:/([1-9][0-9]{0,17}))?(" + ORDERED + ")?");
 
-  /** One who stands because the primary is down. */
+  /** A candidate for an automatic failover. */
   public Candidate(String id, long electorate) {
     this(id, electorate, false);
   }
 
-  /** Reads what was asked. */
+  /** Parses the argument; text of any other form is taken as a plain id. */
   public static Candidate read(String text) {
     Matcher parts = OF_OURS.matcher(text);
     if (!parts.matches()) {

@@ -1,9 +1,8 @@
 package io.sentinelha.core.engine;
 
-/** A link to a data node has two connections, because a subscribed one takes no commands. */
+/** The two connections to a data node: a subscribed connection accepts no commands. */
 public enum ChannelKind {
-  /** Requests and replies. */
   COMMAND,
-  /** Listens to the hellos of other supervisors. Peers have none: they are told directly. */
+  /** Subscribed to the hello channel. Peers have none: they are sent hellos directly. */
   PUBSUB
 }

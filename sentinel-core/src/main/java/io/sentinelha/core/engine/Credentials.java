@@ -3,22 +3,21 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * What a link logs in with.
+ * The user and password with which the supervisor authenticates to a node or a peer.
  *
- * @param user empty for the default user, which is then authenticated by password alone
- * @param password empty for no authentication at all
+ * @param user empty for the default user
+ * @param password empty for no authentication
  */
 public record Credentials(Optional<String> user, Optional<String> password) {
 
-  /** No authentication. */
   public static final Credentials NONE = new Credentials(Optional.empty(), Optional.empty());
 
-  /** These credentials with another user; an empty text takes the user away. */
+  /** An empty string removes the user. */
   public Credentials withUser(String text) {
     return new Credentials(unlessEmpty(text), password);
   }
 
-  /** These credentials with another password; an empty text takes the password away. */
+  /** An empty string removes the password. */
   public Credentials withPassword(String text) {
     return new Credentials(user, unlessEmpty(text));
   }
@@ -27,7 +26,7 @@ public record Credentials(Optional<String> user, Optional<String> password) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  /** Never shows the password: this text may end up in a log. */
+  /** Omits the password, because the result may be logged. */
   @Override
   public String toString() {
     return "Credentials[user="

@@ -8,16 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything a supervisor must find again after a crash: who it is, what it promised (epochs and
- * votes), where the primaries are, whom it knows. The shell saves it; what is not in here is
- * observed anew.
+ * The state that a supervisor saves to disk and needs after a crash: its id, epochs and votes, the
+ * masters' addresses, and the known replicas and peers.
  *
- * @param myId 40 characters, unique among all supervisors, unchanged for the life of the supervisor
- * @param currentEpoch only ever raised
- * @param identity how this supervisor presents itself to peers
+ * @param myId 40 characters, unique and permanent
+ * @param currentEpoch never decreases
  * @param primaries in the order in which they were added
- * @param addresses where the host names led that stand in place of addresses, as far as they were
- *     found
+ * @param addresses the last resolved address of each host name in use
  */
 public record DurableState(
     String myId,
@@ -31,20 +28,20 @@ public record DurableState(
     addresses = Collections.unmodifiableMap(new LinkedHashMap<>(addresses));
   }
 
-  /** One in which no host name was looked up. */
+  /** A state without resolved host names. */
   public DurableState(String myId, Epoch currentEpoch, Identity identity, List<Primary> primaries) {
     this(myId, currentEpoch, identity, primaries, Map.of());
   }
 
   /**
-   * What a supervisor tells peers about itself.
+   * How a supervisor announces itself and authenticates to its peers.
    *
    * @param announceIp the address put into hellos; empty for the local address of each link
    * @param announcePort the port put into hellos; 0 for the listening port
-   * @param peerAuth what links to peers log in with; without a password here, the supervisor's own
-   *     {@code requirepass} is used by the shell
-   * @param resolvesNames whether others may speak of a machine by its host name
-   * @param announcesNames whether others are told the host names that are known, not addresses
+   * @param peerAuth without a password here, the supervisor's own {@code requirepass} is used
+   * @param resolvesNames {@code resolve-hostnames}: whether host names are accepted
+   * @param announcesNames {@code announce-hostnames}: whether host names are sent in place of
+   *     addresses
    * @param zone where this supervisor runs; empty if it is not configured
    */
   public record Identity(
@@ -57,7 +54,7 @@ public record DurableState(
 
     public static final Identity DEFAULT = new Identity("", 0, Credentials.NONE);
 
-    /** One without a zone. */
+    /** An identity without a zone. */
     public Identity(
         String announceIp,
         int announcePort,
@@ -67,22 +64,21 @@ public record DurableState(
       this(announceIp, announcePort, peerAuth, resolvesNames, announcesNames, "");
     }
 
-    /** One that deals in addresses alone. */
+    /** An identity that neither resolves nor announces host names. */
     public Identity(String announceIp, int announcePort, Credentials peerAuth) {
       this(announceIp, announcePort, peerAuth, false, false);
     }
   }
 
   /**
-   * One watched primary.
+   * The saved state of one monitored master.
    *
-   * @param address where the primary is now; during a failover, from the moment the promotion is
-   *     confirmed, the promoted replica
+   * @param address during a failover, the promoted replica as soon as its promotion is confirmed
    * @param configEpoch the version of {@code address}; the higher version wins
-   * @param leaderEpoch the epoch of the last vote given for this primary
-   * @param replicas every replica remembered, never {@code address} itself
-   * @param peers every other supervisor known to watch this primary
-   * @param pause while no failover begins by itself
+   * @param leaderEpoch the epoch of the last vote given for this master
+   * @param replicas never contains {@code address}
+   * @param peers the other supervisors known to monitor this master
+   * @param pause present while automatic failover is paused
    */
   public record Primary(
       String name,
@@ -101,7 +97,7 @@ public record DurableState(
       removals = List.copyOf(removals);
     }
 
-    /** One from which nothing was removed. */
+    /** A master without removals. */
     public Primary(
         String name,
         Endpoint address,
@@ -114,7 +110,7 @@ public record DurableState(
       this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, pause, List.of());
     }
 
-    /** One whose failovers are not paused. */
+    /** A master without removals or a pause. */
     public Primary(
         String name,
         Endpoint address,
@@ -126,7 +122,7 @@ public record DurableState(
       this(name, address, configEpoch, leaderEpoch, settings, replicas, peers, Optional.empty());
     }
 
-    /** Whether a host name stands in place of any address. */
+    /** Whether any node or peer is known by a host name. */
     public boolean usesNames() {
       return HostName.isName(address.host())
           || replicas.stream().anyMatch(replica -> HostName.isName(replica.host()))
@@ -134,17 +130,13 @@ public record DurableState(
     }
   }
 
-  /**
-   * Another supervisor.
-   *
-   * @param runId its id, as it says
-   */
+  /** Another supervisor. */
   public record Peer(String runId, Endpoint address) {}
 
   /**
-   * An order that no failover begins by itself.
+   * A pause of automatic failover.
    *
-   * @param stamp tells the later of two such orders
+   * @param stamp of two pauses, the one with the higher stamp wins
    * @param until when it ends, in milliseconds since 1970
    */
   public record Pause(long stamp, long until, String reason) {}

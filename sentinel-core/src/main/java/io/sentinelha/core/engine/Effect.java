@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the shell must do. It does so in order, without waiting for the outcome.
+ * An output of the engine: an action that the runtime carries out, in order and without waiting for
+ * the result.
  *
- * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
- * and none without a clause, because the compiler's own order depends on who names them.
+ * <p>Recordings number the types by the {@code permits} clause, so add new ones at its end.
  */
 public sealed interface Effect
     permits Effect.Open,
@@ -24,7 +24,7 @@ public sealed interface Effect
   /**
    * Open a connection. Answered by {@code ChannelOpened} or {@code ChannelClosed}.
    *
-   * @param timeoutMillis how long to wait for it; at least 1
+   * @param timeoutMillis at least 1
    */
   record Open(
       LinkId link,
@@ -37,47 +37,47 @@ public sealed interface Effect
       int timeoutMillis)
       implements Effect {}
 
-  /** Who is at the other end: peers may be logged in to with our own password. */
+  /** The kind of the remote end. Only peers may be sent the supervisor's own password. */
   enum Audience {
     DATA_NODE,
     PEER
   }
 
-  /** Close a connection if it is still the one of this attempt. Not answered. */
+  /** Close a connection if it still belongs to this attempt. Not answered. */
   record Close(LinkId link, ChannelKind kind, long attempt) implements Effect {}
 
   /**
-   * Send a request on a command channel, behind those sent before.
+   * Send a request on a command connection, after those sent before.
    *
-   * @param renamedCommands what the other end calls the commands
+   * @param renamedCommands the remote end's names for renamed commands
    */
   record Send(LinkId link, long attempt, Request request, Map<String, String> renamedCommands)
       implements Effect {}
 
   /**
-   * Make this state durable; a later version contains all earlier ones, so an older one that still
-   * waits may be skipped. Answered by {@code Saved} or {@code SaveFailed}.
+   * Save this state. A later version includes all earlier ones, so a queued older one may be
+   * skipped. Answered by {@code Saved} or {@code SaveFailed}.
    */
   record Save(long version, DurableState state) implements Effect {}
 
-  /** Answer a command. */
+  /** Reply to a command. */
   record Answer(long requestId, Reply reply) implements Effect {}
 
-  /** Tell the world: on the event channel of that name, and in the log. */
+  /** Log an event and publish it on the channel of its name. */
   record Announce(Notice notice) implements Effect {}
 
   /**
-   * Remember this account of a failover, in place of an earlier one of the same attempt. It is for
-   * people to read and promises nothing, so nothing waits for it.
+   * Add this record to the failover history, replacing an earlier one of the same attempt. The
+   * history is informational, so nothing waits for it.
    */
   record Chronicle(Account account) implements Effect {}
 
   /**
-   * Run a program of an operator, without a shell. Not answered.
+   * Run an operator's script, without a shell. Not answered.
    *
    * @param words its path and its arguments
-   * @param longestMillis after which it is ended
-   * @param retryMillis how long to wait before it is run again, if it asks for that
+   * @param longestMillis the script is killed after this time
+   * @param retryMillis the delay before a retry, if the script asks for one
    */
   record RunScript(List<String> words, long longestMillis, long retryMillis) implements Effect {
     public RunScript {
@@ -85,13 +85,13 @@ public sealed interface Effect
     }
   }
 
-  /** Find out what a host name leads to. Answered by {@code LookedUp}. */
+  /** Resolve a host name. Answered by {@code LookedUp}. */
   record LookUp(String name) implements Effect {}
 
   /** End the process with this status, as {@code SENTINEL SIMULATE-FAILURE} asked. */
   record Exit(int status) implements Effect {
 
-    /** The status is that of Redis Sentinel. */
+    /** The same status as in Redis Sentinel. */
     public static final Exit SIMULATED_CRASH = new Exit(99);
   }
 }

@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who votes, where the supervisors of a cluster have agreed on that. Without such an agreement
- * everybody votes who is known to watch a primary.
+ * The voters in failover elections, as agreed by a cluster of supervisors. Without a cluster, every
+ * supervisor known to monitor a master votes.
  *
- * @param version of this agreement; a candidate and its voters must mean the same one
+ * @param version of the member list; a candidate and its voters must use the same one
  * @param floor votes are given in later epochs only
- * @param voters by id; nobody while this supervisor is in no cluster
- * @param plain by id, those who vote besides and know of no agreement, as redis-sentinels do
- * @param atLeast a majority is counted among no fewer than these
- * @param isChanging whether others may have been agreed on that are not known yet: nobody here
- *     votes until that is clear
+ * @param voters the members' ids; empty while this supervisor is in no cluster
+ * @param plain the ids of additional voters that have no member list, such as redis-sentinels
+ * @param atLeast the minimum size from which a majority is computed
+ * @param isChanging whether a newer member list may exist; this supervisor does not vote meanwhile
  */
 public record Electorate(
     long version,
@@ -30,12 +29,12 @@ public record Electorate(
     plain = List.copyOf(plain);
   }
 
-  /** How many a majority is counted among. */
+  /** The number of voters from which a majority is computed. */
   public int size() {
     return Math.max(voters.size() + plain.size(), atLeast);
   }
 
-  /** Whether somebody's vote and opinion count. */
+  /** Whether this supervisor's vote and down report count. */
   public boolean counts(String id) {
     return voters.contains(id) || plain.contains(id);
   }
@@ -46,7 +45,7 @@ public record Electorate(
         .mayVote(voter, candidate, meant, epoch);
   }
 
-  /** What a candidate says of its electorate; 0 when there is none. */
+  /** The version that a candidate sends; 0 without an electorate. */
   public static long versionOf(Optional<Electorate> electorate) {
     return electorate.map(Electorate::version).orElse(0L);
   }

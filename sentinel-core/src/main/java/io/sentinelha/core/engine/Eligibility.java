@@ -3,7 +3,7 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * Whether a replica could replace its master; if the master is up, after its process ended now.
+ * Whether a replica could be promoted. A master that is up is assumed to crash now.
  *
  * @param exclusion why it could not; empty if it is eligible
  * @param isLagging whether it is too far behind for its priority to count
@@ -11,6 +11,5 @@ import java.util.Optional;
  */
 public record Eligibility(Optional<String> exclusion, boolean isLagging, boolean inFullSync) {
 
-  /** A replica of which nothing adverse is known. */
   public static final Eligibility ELIGIBLE = new Eligibility(Optional.empty(), false, false);
 }

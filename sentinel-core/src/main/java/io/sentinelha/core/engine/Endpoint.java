@@ -6,15 +6,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node listens.
+ * The host and port of a node or a supervisor.
  *
- * @param host a literal IPv4 or IPv6 address in its canonical spelling, so that equal addresses are
- *     equal texts; or a host name, by which the node stays known when its address changes
- * @param port from 0 to 65535; 0 means "nowhere": such a node is known but never contacted
+ * @param host a host name, or an IP address in canonical form so that equal addresses compare equal
+ * @param port 0 to 65535; a node with port 0 is known but never contacted
  */
 public record Endpoint(String host, int port) {
 
-  /** Nobody can be reached here. */
+  /** A placeholder that is never contacted. */
   public static final Endpoint NOWHERE = new Endpoint("", 0);
 
   private static final Pattern TEXT = Pattern.compile("\\[?([^\\[\\]]+)]?:(\\d{1,5})");
@@ -25,7 +24,7 @@ public record Endpoint(String host, int port) {
     }
   }
 
-  /** Reads what {@link #toString} writes; empty for anything else. */
+  /** Parses the output of {@link #toString}; empty for anything else. */
   public static Optional<Endpoint> parse(String text) {
     Matcher parts = TEXT.matcher(text);
     return parts.matches() && Integer.parseInt(parts.group(2)) <= 65535
@@ -33,7 +32,7 @@ public record Endpoint(String host, int port) {
         : Optional.empty();
   }
 
-  /** Whether a connection can be tried at all. */
+  /** Whether there is a port to connect to. */
   public boolean isReachable() {
     return port != 0;
   }
@@ -52,7 +51,7 @@ public record Endpoint(String host, int port) {
     return 31 * HostName.comparable(host).hashCode() + port;
   }
 
-  /** {@code ip:port}, or {@code [ip]:port} for IPv6: the name that a replica goes by. */
+  /** {@code host:port}, or {@code [ip]:port} for IPv6. It also serves as a replica's name. */
   @Override
   public String toString() {
     return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

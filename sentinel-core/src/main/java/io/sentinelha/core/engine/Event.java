@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What can happen to a supervisor. The time at which it happened is given to the engine together
- * with the event.
+ * An input of the engine: a timer tick, a reply, a peer's message, a save result or a command.
  *
- * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
- * and none without a clause, because the compiler's own order depends on who names them.
+ * <p>Recordings number the types by the {@code permits} clause, so add new ones at its end. {@code
+ * replay --inputs} shows the names of the types and their components.
  */
 public sealed interface Event
     permits Event.ChannelOpened,
@@ -55,69 +54,68 @@ public sealed interface Event
         Event.RemovalsAnswered,
         Event.MemberRemoved {
 
-  /** Begin: the state was loaded and the listener is open. */
+  /** The state is loaded and the listener is open. */
   record Started() implements Event {}
 
-  /** Time passed. Sent when the engine asked to be woken, and at least ten times a second. */
+  /** Sent when a timer of the engine is due, and at least ten times a second. */
   record Tick() implements Event {}
 
   /**
-   * All that others had said up to that moment has been taken in. Sent some ten times a second; as
-   * long as it never came, every step is believed to know everything.
+   * The event loop has delivered all input received up to this time. Sent about ten times a second;
+   * until the first one, the loop is assumed not to lag.
    */
   record Heard(long until) implements Event {}
 
-  // Links. An attempt number tells news of the present connection from news of an earlier one.
+  // Connections. The attempt number distinguishes the current connection from earlier ones.
 
   /**
-   * A connection that the engine asked for is open.
+   * A connection that the engine requested is open.
    *
-   * @param localHost this end's address: what peers behind this link can reach us at
+   * @param localHost the local address, which is announced in hellos on this link
    */
   record ChannelOpened(LinkId link, ChannelKind kind, long attempt, String localHost)
       implements Event {}
 
-  /** A connection could not be opened, or closed without being asked to. */
+  /** A connection could not be opened, or closed unexpectedly. */
   record ChannelClosed(LinkId link, ChannelKind kind, long attempt, Cause cause) implements Event {}
 
   /** Why there is no connection. */
   enum Cause {
-    /** Nothing listens there: proof that the server process is gone, not merely silent. */
+    /** Nothing listens on the port, which proves that the process is gone. */
     REFUSED,
-    /** The other end cut the connection before it had said anything: nobody is there any more. */
+    /** The remote end closed the connection before it sent anything. */
     RESET,
-    /** No answer to the connection request, or no route. */
+    /** The connection attempt timed out, or there is no route. */
     UNREACHABLE,
-    /** Anything else, such as somebody who said something and hung up: he lives. */
+    /** Any other failure, such as a close after a reply; the process may be running. */
     OTHER,
-    /** Its host name never led anywhere: nobody was asked, so nobody was silent. */
+    /** The host name was never resolved, so the node does not count as unresponsive. */
     UNRESOLVED
   }
 
   /**
-   * A host name was looked up.
+   * The result of resolving a host name.
    *
-   * @param address what it leads to; empty when it never led anywhere, or has been given up
+   * @param address empty if the name does not resolve
    */
   record LookedUp(String name, Optional<String> address) implements Event {}
 
-  // Answers to requests.
+  // Replies to requests.
 
   /** The answer to {@link Request.Ping}. */
   record PingAnswered(LinkId link, long attempt, PingReply reply) implements Event {}
 
-  /** What a node answers to PING. */
   enum PingReply {
     PONG,
     LOADING,
     MASTERDOWN,
     BUSY,
-    /** Something that does not prove that the node serves. */
+    /** Any other reply; it does not prove that the node works. */
     OTHER,
-    /** A demand to log in: the password is missing, or was refused. */
+    /** An authentication error: the password is missing or wrong. */
     LOCKED_OUT;
 
-    /** Whether the answer counts as a sign of life. */
+    /** Whether the reply counts as valid for failure detection. */
     public boolean isSignOfLife() {
       return this == PONG || this == LOADING || this == MASTERDOWN;
     }
@@ -131,23 +129,19 @@ public sealed interface Event
       implements Event {}
 
   /**
-   * The answer to {@link Request.IsDown}, when it had the right shape.
+   * A well-formed answer to {@link Request.IsDown}.
    *
-   * @param leader whom the peer voted for; {@code *} for nobody
-   * @param leaderEpoch any number at all
+   * @param leader the peer's vote; {@code *} for none
+   * @param leaderEpoch not validated
    */
   record IsDownAnswered(
       LinkId link, long attempt, long primaryId, boolean down, String leader, long leaderEpoch)
       implements Event {}
 
-  /** An answer to {@link Request.IsDown} that was an error or made no sense. */
+  /** An error or a malformed answer to {@link Request.IsDown}. */
   record IsDownFailed(LinkId link, long attempt, long primaryId) implements Event {}
 
-  /**
-   * The answer to {@link Request.ChangeRole}.
-   *
-   * @param error what the node said; empty when it obeyed
-   */
+  /** The answer to {@link Request.ChangeRole}; {@code error} is empty on success. */
   record RoleChangeAnswered(LinkId link, long attempt, Optional<String> error) implements Event {}
 
   /** The answer to {@link Request.KillScript}. */
@@ -170,25 +164,24 @@ public sealed interface Event
   record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error)
       implements Event {}
 
-  // What others say.
+  // Messages from peers and servers.
 
-  /** A hello was heard on a data node's pub/sub channel. */
+  /** A hello arrived on a data node's pub/sub channel. */
   record HelloHeard(LinkId link, long attempt, String payload) implements Event {}
 
-  /** A hello was handed over by the peer itself. */
+  /** A hello arrived directly from a peer. */
   record HelloTold(String payload) implements Event {}
 
-  /** A server that is about to stop, and heard on its pub/sub channel, wants to hand over. */
+  /** A bundled server that is shutting down has published a handover request. */
   record PrimaryLeaves(LinkId link, long attempt, Farewell farewell) implements Event {}
 
   /**
-   * A peer asks whether a primary is down, and perhaps for a vote.
+   * A peer asks whether a master is down, and possibly for a vote.
    *
-   * @param requestId to be given back with the answer
-   * @param epoch any number at all
-   * @param candidate who wants the vote; {@code *} for no vote
-   * @param electorate the version of those among whom it counts votes; 0 when nobody agreed on them
-   * @param ordered whether an operator wants that failover
+   * @param epoch not validated
+   * @param candidate {@code *} if no vote is requested
+   * @param electorate the version of the candidate's member list; 0 without a cluster
+   * @param ordered whether an operator requested the failover
    */
   record IsDownAsked(
       long requestId,
@@ -221,50 +214,50 @@ public sealed interface Event
   /** The answer to {@link Request.RemoveMember}. */
   record MemberRemoved(LinkId link, long attempt, Optional<String> error) implements Event {}
 
-  /** The cluster has agreed on who votes. */
+  /** The cluster has agreed on the voters. */
   record Voters(Electorate electorate) implements Event {}
 
-  // What the disk says.
+  // Save results.
 
-  /** Everything up to this version is durable. */
+  /** All versions up to this one are on disk. */
   record Saved(long version) implements Event {}
 
-  /** Saving this version failed; what was durable before still is. */
+  /** This version could not be saved; the previously saved state is intact. */
   record SaveFailed(long version, String reason) implements Event {}
 
-  // What operators say. Each is answered by one Answer effect with the same request id.
+  // Commands. Each is answered by one Answer effect with the same request id.
 
   record Monitor(long requestId, String name, Endpoint address, int quorum) implements Event {}
 
   record Remove(long requestId, String name) implements Event {}
 
-  /** Option names and values, flat, as they came. */
+  /** SENTINEL SET, with option names and values as received. */
   record Set(long requestId, String name, List<String> options) implements Event {}
 
-  /** Forget what was learnt about these primaries. */
+  /** SENTINEL RESET: forget the replicas, peers and failover state of these masters. */
   record Reset(long requestId, List<String> names) implements Event {}
 
   record ForceFailover(long requestId, String name) implements Event {}
 
-  /** A failover for which the primary first stops taking writes, so that none is lost. */
+  /** A forced failover that first pauses writes, and is aborted if it would lose any. */
   record HandOver(long requestId, String name) implements Event {}
 
   /**
-   * The same by agreement of a majority, and with all or nothing.
+   * A planned failover that needs a majority and either loses no write or is aborted.
    *
-   * @param to the replica that is to be promoted; empty for the best one
-   * @param timeoutMillis after which writes must go on
+   * @param to the replica to promote; empty for the best one
+   * @param timeoutMillis writes resume after this time at the latest
    */
   record Switchover(long requestId, String name, Optional<Endpoint> to, long timeoutMillis)
       implements Event {}
 
   /**
-   * No failover of a primary may begin by itself for so long. Peers hand such orders on, and what
-   * is left of one is given again after a restart.
+   * Pause or resume automatic failover of a master. It also comes from peers, and at startup for
+   * the rest of a saved pause.
    *
-   * @param millis 0 when they may begin again
-   * @param wall the present time in milliseconds since 1970
-   * @param stamp tells the later of two orders; 0 for one that an operator gives here and now
+   * @param millis 0 to resume
+   * @param wall the current time in milliseconds since 1970
+   * @param stamp the higher stamp wins; 0 for a new command from an operator
    */
   record PauseFailovers(
       long requestId, String name, long millis, long wall, long stamp, String reason)
@@ -284,7 +277,7 @@ public sealed interface Event
 
   record FlushConfig(long requestId) implements Event {}
 
-  /** Change what is given; an empty text unsets. */
+  /** SENTINEL CONFIG SET: changes the values that are present; an empty string unsets. */
   record ChangeIdentity(
       long requestId,
       Optional<String> announceIp,
@@ -297,10 +290,10 @@ public sealed interface Event
 
   record Retune(long requestId, Map<Period, Long> periods) implements Event {}
 
-  /** Die at the marked points of the next failover; for tests of a group's resilience. */
+  /** SENTINEL SIMULATE-FAILURE: exit at these points of the next failover. */
   record SimulateFailure(long requestId, boolean afterElection, boolean afterPromotion)
       implements Event {}
 
-  /** Somebody is about to look at a primary: nodes with an older report are asked for a new one. */
+  /** Before a status query: request INFO from nodes whose last one is older than this. */
   record Refresh(String name, long oldestMillis) implements Event {}
 }

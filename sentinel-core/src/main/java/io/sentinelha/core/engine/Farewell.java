@@ -3,18 +3,18 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * What a primary of the bundled kind says on the channel of hellos before it stops: {@code
- * handover,1,<supervisor>,<primary>}. Whoever expects hellos there passes over it, because it does
- * not have their number of fields.
+ * The request for a switchover that a bundled master publishes on the hello channel before it shuts
+ * down: {@code handover,1,<supervisor>,<master>}. Redis Sentinel ignores it, because it has fewer
+ * fields than a hello.
  *
- * @param supervisor the id of the one that is asked; the others do nothing
- * @param primaryName what that supervisor calls the primary
+ * @param supervisor the id of the supervisor that should act; the others ignore it
+ * @param primaryName the master's name on that supervisor
  */
 public record Farewell(String supervisor, String primaryName) {
 
   private static final String START = "handover,1,";
 
-  /** Reads a payload; empty when it is something else. */
+  /** Parses a payload; empty if it is not a handover request. */
   public static Optional<Farewell> parse(String payload) {
     int comma = payload.startsWith(START) ? payload.indexOf(',', START.length()) : -1;
     return comma < 0

@@ -1,22 +1,22 @@
 package io.sentinelha.core.engine;
 
 /**
- * A bound on the writes that a partition can cost: a primary refuses writes while fewer replicas
- * than asked have acknowledged recently. The supervisors set this on the primary, watch that it
- * stays set, and set it on a replica before promoting it.
+ * The server settings that limit write loss in a partition: the master refuses writes while too few
+ * replicas have acknowledged recently. Supervisors enforce them on the master and set them on a
+ * replica before promoting it.
  *
- * @param minReplicas the primary's {@code min-replicas-to-write}; 0 leaves the primary alone
- * @param maxLagSeconds the primary's {@code min-replicas-max-lag}; at least 1
- * @param syncReplicas the primary's {@code sync-replicas}: so many have a write before it is
- *     acknowledged; 0 leaves that alone, {@link #UNKNOWN} was read from a server without it
- * @param syncReads the master's {@code sync-reads}; false leaves that alone
+ * @param minReplicas {@code min-replicas-to-write}; 0 leaves the server's settings unchanged
+ * @param maxLagSeconds {@code min-replicas-max-lag}; at least 1
+ * @param syncReplicas {@code sync-replicas}: replicas that must have a write before it is
+ *     acknowledged; 0 leaves it unchanged
+ * @param syncReads {@code sync-reads}; false leaves it unchanged
  */
 public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas, boolean syncReads) {
 
-  /** What a server has that cannot hold replies back. */
+  /** The {@code syncReplicas} of a server that lacks the setting. */
   public static final int UNKNOWN = -1;
 
-  /** Leaves the primary's own settings alone; the lag is the servers' default. */
+  /** Enforces nothing; the lag is the servers' default. */
   public static final Guard OFF = new Guard(0, 10);
 
   public Guard(int minReplicas, int maxLagSeconds) {
@@ -54,7 +54,7 @@ public record Guard(int minReplicas, int maxLagSeconds, int syncReplicas, boolea
     return new Guard(minReplicas, maxLagSeconds, syncReplicas, value);
   }
 
-  /** Whether a server that has these settings does all that it can do of this. */
+  /** Whether a server with these settings satisfies this guard, as far as it supports it. */
   public boolean isMetBy(Guard found) {
     return minReplicas == found.minReplicas
         && maxLagSeconds == found.maxLagSeconds

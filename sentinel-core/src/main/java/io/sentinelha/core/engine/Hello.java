@@ -3,14 +3,13 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * What supervisors tell each other every two seconds and after every change: who I am, and where I
- * believe the primary is. On the wire exactly eight fields joined by commas; messages with another
- * number of fields are not hellos.
+ * The message that supervisors send every two seconds and after each change, with the sender's
+ * identity and the master's address. On the wire it is exactly eight comma-separated fields.
  *
- * @param from the sender's address, as it wants to be reached
- * @param runId the sender's id, as {@link TextRule#isId} allows it
- * @param currentEpoch any number at all: the receiver decides whether to believe it
- * @param configEpoch the version of {@code primary}; any number at all
+ * @param from the sender's announced address
+ * @param runId the sender's id; see {@link TextRule#isId}
+ * @param currentEpoch not validated: the receiver checks that it is plausible
+ * @param configEpoch the version of the master's address; not validated either
  */
 public record Hello(
     Endpoint from,
@@ -26,16 +25,16 @@ public record Hello(
   private static final int FIELDS = 8;
   private static final int DECIMAL = 10;
 
-  /** Reads a payload; empty when it is not a hello. */
+  /** Parses a payload; empty if it is not a hello. */
   public static Optional<Hello> parse(String payload) {
-    int[] commas = commas(payload); // Hellos are most of what arrives: no array of texts is made.
+    int[] commas = commas(payload); // Hellos are most of the input, so avoid String.split.
     if (commas.length == 0) {
       return Optional.empty();
     }
     Optional<String> sender = HostName.canonical(payload.substring(0, commas[0]));
     Optional<String> primary = HostName.canonical(payload.substring(commas[4] + 1, commas[5]));
     String runId = payload.substring(commas[1] + 1, commas[2]);
-    // Who cannot be saved would be a voter until the next start only.
+    // A peer whose id cannot be saved would count as a voter only until the next restart.
     if (sender.isEmpty() || primary.isEmpty() || !TextRule.isId(runId)) {
       return Optional.empty();
     }
@@ -51,11 +50,11 @@ public record Hello(
                   primary.get(), Integer.parseInt(payload, commas[5] + 1, commas[6], DECIMAL)),
               Long.parseLong(payload, commas[6] + 1, payload.length(), DECIMAL)));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // A port or an epoch that is no number, or no possible one.
+      return Optional.empty(); // An invalid port or epoch.
     }
   }
 
-  /** Where the fields are divided; an empty array when there are more or fewer of them. */
+  /** The positions of the commas; empty if the number of fields is wrong. */
   private static int[] commas(String payload) {
     int[] commas = new int[FIELDS - 1];
     int at = -1;
@@ -69,12 +68,11 @@ public record Hello(
     return payload.indexOf(',', at + 1) < 0 ? commas : new int[0];
   }
 
-  /** Whether it speaks of machines by their host names. */
+  /** Whether the sender or the master is given by a host name. */
   public boolean hasNames() {
     return HostName.isName(from.host()) || HostName.isName(primary.host());
   }
 
-  /** The payload as it goes on the wire. */
   public String format() {
     return from.host()
         + ","

@@ -1,27 +1,26 @@
 package io.sentinelha.core.engine;
 
 /**
- * The lineage of a node's data: which stream of writes it holds, how far, and which stream that one
- * continues.
+ * A node's replication history: its replication IDs and offsets, from INFO.
  *
- * @param id names the stream; every promotion and every full restart begins a new one
- * @param previousId the stream that this one continues; empty or all zeros when none
- * @param offset bytes of the stream that the node holds
- * @param forkedAt up to which offset both streams are the same; -1 when there is no previous one
+ * @param id {@code master_replid}; it changes with every promotion and every restart without data
+ * @param previousId {@code master_replid2}; empty or all zeros if there is none
+ * @param offset {@code master_repl_offset}
+ * @param forkedAt {@code second_repl_offset}, where the two streams diverge; -1 without a previous
+ *     ID
  */
 public record History(String id, String previousId, long offset, long forkedAt) {
 
   /** How another node's data relates to this one's. */
   public enum Kinship {
-    /** The same stream: offsets can be compared. */
+    /** The same replication ID: offsets are comparable. */
     SAME,
-    /** A prefix of this stream, from before its fork. */
+    /** A prefix of this stream, under the previous ID. */
     PRIOR,
-    /** Something else, or a stream that went on after the fork. */
+    /** An unrelated stream, or the previous one continued past the fork. */
     FOREIGN
   }
 
-  /** How {@code other} relates to this history. */
   public Kinship kinshipOf(History other) {
     if (other.id.equals(id)) {
       return Kinship.SAME;

@@ -4,19 +4,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The texts by which a machine can be named: a literal address or a host name. */
+/** Validates and normalizes hosts, which are IP addresses or host names. */
 public final class HostName {
 
   private static final int LONGEST = 253;
 
   private static final String LABEL = "[A-Za-z0-9_](?:[A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?";
 
-  /** Underscores, too: containers are named with them. */
+  /** Allows underscores, which occur in container names. */
   private static final Pattern NAME = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*\\.?");
 
   private HostName() {}
 
-  /** An address in its one spelling, or a name as it is; empty when the text is neither. */
+  /** Returns an address in canonical form or a name unchanged; empty if it is neither. */
   public static Optional<String> canonical(String text) {
     Optional<String> address = IpLiteral.canonical(text);
     return address.isPresent() || !isName(text) ? address : Optional.of(text);
@@ -28,7 +28,7 @@ public final class HostName {
         .toLowerCase(Locale.ROOT);
   }
 
-  /** Whether it must be looked up. */
+  /** Whether the text is a host name and not an IP address. */
   public static boolean isName(String text) {
     return !text.isEmpty()
         && text.length() <= LONGEST
@@ -36,7 +36,7 @@ public final class HostName {
         && NAME.matcher(text).matches();
   }
 
-  /** A last label that is a number makes an address, be it a wrong one. */
+  /** A host whose last label is a number is an address, valid or not. */
   private static boolean endsWithNumber(String text) {
     int at = text.length() - 1;
     while (at >= 0 && Character.digit(text.charAt(at), 10) >= 0) {

@@ -3,13 +3,12 @@ package io.sentinelha.core.engine;
 /**
  * The last hello of a supervisor whose master is not accepted as this group's master.
  *
- * @param since when the first of the sender's ignored hellos came
- * @param heardAt when the last one came
+ * @param since when the first of the sender's ignored hellos arrived
+ * @param heardAt when the last one arrived
  * @param isLogged whether it was announced, which waits until the nodes have replied to INFO
  */
 public record IgnoredHello(Hello hello, Reason reason, long since, long heardAt, boolean isLogged) {
 
-  /** Why a hello is ignored. */
   public enum Reason {
     UNRELATED("that server is unrelated to this group's nodes and replication history"),
     NOT_A_VOTER("the sender is neither a cluster member nor a known redis-sentinel");

@@ -7,11 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Literal IP addresses. Nothing is ever looked up.
+ * Parses and normalizes literal IP addresses, without DNS.
  *
- * <p>An IPv4 address is four decimal numbers. Shorter and octal spellings ({@code 127.1}, {@code
- * 010.0.0.1}), which Redis takes and writes back in full, are refused: an operator who sees them
- * cannot tell which address is meant. So are IPv6 zones, which Redis drops without a word.
+ * <p>Short and octal IPv4 forms ({@code 127.1}, {@code 010.0.0.1}), which Redis accepts, are
+ * rejected because they are easily misread. So are IPv6 zones, which Redis silently drops.
  */
 public final class IpLiteral {
 
@@ -21,10 +20,8 @@ public final class IpLiteral {
   private IpLiteral() {}
 
   /**
-   * The one spelling of an address: IPv6 in lower case with its longest run of zeros left out, as
-   * {@code inet_ntop} prints it and Redis writes it.
-   *
-   * @return empty when the text is no address
+   * Returns the canonical form, or empty if the text is not an address. IPv6 is written as by
+   * {@code inet_ntop} and Redis: in lower case, with the longest run of zeros omitted.
    */
   public static Optional<String> canonical(String text) {
     if (text.indexOf(':') < 0) {
@@ -33,7 +30,7 @@ public final class IpLiteral {
     return ipv6Groups(text).map(IpLiteral::print);
   }
 
-  /** The 32 bits of an IPv4 address; negative when the text is none. */
+  /** The 32 bits of an IPv4 address; negative if it is invalid. */
   private static long ipv4(String text) {
     long bits = 0;
     int at = 0;
@@ -49,7 +46,7 @@ public final class IpLiteral {
     return bits;
   }
 
-  /** The two 16-bit groups that the four numbers make. */
+  /** An IPv4 address as two 16-bit groups. */
   private static Optional<List<Integer>> ipv4Groups(String text) {
     long bits = ipv4(text);
     return bits < 0
@@ -57,7 +54,7 @@ public final class IpLiteral {
         : Optional.of(List.of((int) (bits >> 16), (int) (bits & 0xffff)));
   }
 
-  /** A number from 0 to 255 without superfluous zeros; negative when there is none. */
+  /** Parses 0 to 255 without leading zeros; negative if invalid. */
   private static int number(String text, int from, int to) {
     int value = 0;
     for (int i = from; i < to; i++) {

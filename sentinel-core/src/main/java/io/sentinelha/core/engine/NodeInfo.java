@@ -14,35 +14,27 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The lines of a data node's INFO that matter here. A line that is missing is empty, so that the
- * receiver keeps what it knew; only the time since the replication link broke counts as zero.
+ * The parsed fields of an INFO reply from a data node or a peer. A missing field is empty, so that
+ * the receiver can keep the previous value; only the link's downtime defaults to zero.
  *
  * @param zone its availability zone; empty if it reports none
- * @param replicas those that a primary says are attached to it
- * @param linkDownSeconds how long a replica has been without its primary; 0 when it is connected,
- *     -1 when it has not been connected since it started
- * @param primary whom a replica follows
- * @param replicaOffset how far a replica has come in its primary's stream
- * @param history the data's lineage
- * @param refusesEmpty whether a replica keeps its data because its primary has none; only the
- *     bundled server says so
- * @param isIncomplete whether a replica had to leave out a command of its primary; only the bundled
- *     server says so
- * @param keepsMore whether a replica keeps its data because its primary came back without some of
- *     them; only the bundled server says so
- * @param isLoading whether it is reading its data from disk
- * @param isSyncing whether a replica is receiving a full sync
- * @param isInCluster whether it is in cluster mode, where it cannot be told whom to follow; of a
- *     supervisor, whether it has a list of those who vote
- * @param isOurKind whether a supervisor says so, and not Redis Sentinel
- * @param abstains whether a supervisor says that it cannot vote at present
- * @param fencedIn the epoch in which a replica was told to follow nobody; 0 if it was not
- * @param isLongUp whether it was started {@link #SETTLED_MILLIS} ago or earlier
+ * @param replicas the replicas attached to the node
+ * @param linkDownSeconds 0 if the replication link is up; -1 if it has not been up since the start
+ * @param primary the master that a replica replicates from
+ * @param refusesEmpty a bundled replica refuses to sync because its master is empty
+ * @param isIncomplete a bundled replica had to skip a command from its master
+ * @param keepsMore a bundled replica refuses to sync because its master restarted with less data
+ * @param isSyncing a replica is receiving a full sync
+ * @param isInCluster a data node is in cluster mode, or a supervisor has a member list
+ * @param isOurKind the peer is a Sentinel HA supervisor, not a redis-sentinel
+ * @param abstains the peer currently cannot vote
+ * @param fencedIn the epoch of REPLICATION FENCE; 0 if the node is not fenced
+ * @param isLongUp its uptime is at least {@link #SETTLED_MILLIS}
  * @param report its state in the failover protocol; empty unless it is a bundled server. The id is
  *     empty if it cannot make promises
- * @param keys in all databases; empty when it does not say
- * @param goodReplicas replicas that a guarded primary finds recent enough
- * @param text the INFO as it came
+ * @param keys in all databases
+ * @param goodReplicas {@code min_slaves_good_slaves}
+ * @param text the raw reply
  * @param changes writes since the last snapshot; replication pings and PUBLISH do not count
  * @param isFailingOver whether a FAILOVER command is pending, so that it refuses REPLICAOF
  */
@@ -75,7 +67,7 @@ public record NodeInfo(
     long changes,
     boolean isFailingOver) {
 
-  /** So long after its start, what a primary took since counts for more than what it lost. */
+  /** After this uptime, a master's new writes outweigh the data that it lost in a restart. */
   public static final long SETTLED_MILLIS = 60_000;
 
   private static final String KEYSPACE = "# Keyspace";
@@ -84,7 +76,7 @@ public record NodeInfo(
     replicas = List.copyOf(replicas);
   }
 
-  /** The same without the text, which only readers want to see. */
+  /** A copy without the raw text, on which no decision depends. */
   public NodeInfo withoutText() {
     return new NodeInfo(
         runId,
@@ -116,7 +108,7 @@ public record NodeInfo(
         isFailingOver);
   }
 
-  /** Reads the text of an INFO reply; lines that make no sense are passed over. */
+  /** Parses an INFO reply and skips malformed lines. */
   public static NodeInfo parse(String text) {
     Parser parser = new Parser();
     text.lines().forEach(parser::line);
@@ -226,7 +218,7 @@ public record NodeInfo(
       if (key.length() < 6 || !key.startsWith("slave") || !Character.isDigit(key.charAt(5))) {
         return;
       }
-      // A full sync over a second connection shows that connection as if it were one more replica.
+      // Dual-channel replication lists the RDB connection as an extra replica.
       if (value.contains("type=rdb-channel")) {
         return;
       }

@@ -3,20 +3,20 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * Something worth telling.
+ * An event that the supervisor logs and publishes, such as {@code +sdown}.
  *
- * @param event the name of the event, which is also its channel
- * @param details the payload, byte for byte what clients expect
- * @param script the program that an operator wants to be told by, if any
+ * @param event the event's name, which is also its pub/sub channel
+ * @param details the payload, in the exact form that clients parse
+ * @param script the notification script to run, if any
  */
 public record Notice(Level level, String event, String details, Optional<String> script) {
 
-  /** A notice that concerns no primary, or one without a script. */
+  /** A notice without a script. */
   public Notice(Level level, String event, String details) {
     this(level, event, details, Optional.empty());
   }
 
-  /** How much it matters. All but DEBUG are published, whatever the log level is. */
+  /** The log level. All but DEBUG are published, regardless of the configured level. */
   public enum Level {
     DEBUG,
     VERBOSE,

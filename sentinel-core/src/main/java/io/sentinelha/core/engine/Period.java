@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The periods that {@code SENTINEL DEBUG} shows and changes, in milliseconds, in the order in which
- * it shows them. They are upper bounds: where something happened, this engine acts at once.
+ * The periods that {@code SENTINEL DEBUG} shows and changes, in its order and in milliseconds. They
+ * are upper bounds: the engine reacts to events at once.
  */
 public enum Period {
   INFO_PERIOD(10_000),
@@ -32,12 +32,11 @@ public enum Period {
     return defaultMillis;
   }
 
-  /** The name on the wire. */
   public String wireName() {
     return name().replace('_', '-');
   }
 
-  /** Finds a period by its name on the wire, in any case. */
+  /** Finds a period by its wire name, ignoring case. */
   public static Optional<Period> named(String text) {
     String name = text.toUpperCase(Locale.ROOT).replace('-', '_');
     for (Period period : values()) {

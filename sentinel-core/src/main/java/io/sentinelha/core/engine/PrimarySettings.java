@@ -4,32 +4,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an operator decides about one primary. Times are in milliseconds, as in every directive.
+ * The configuration of one monitored master. Times are in milliseconds.
  *
- * @param quorum supervisors that must agree before the primary is objectively down; at least 1
- * @param downAfterMillis silence after which the primary, its replicas and the peers that watch it
- *     are subjectively down; at least 1, default 30,000
- * @param failoverTimeoutMillis the longest life of each stage of a failover; at least 1, default
- *     180,000
- * @param parallelSyncs replicas pointed at a new primary at the same time; at least 0, default 1;
- *     with 0 they are pointed when the failover's time is up
- * @param auth what links to the primary and its replicas log in with
- * @param renamedCommands the server's own name by the upper-case standard name of a command
- * @param rebootDownAfterMillis how long a restarted primary may take to answer before it counts as
- *     down; 0 (the default) for no such rule
- * @param refusedDownAfterMillis how long connections must be refused or reset, without
- *     interruption, for the primary to be subjectively down; 0 (the default) for no such rule
- * @param guard what is enforced on the primary against writes nobody replicates
- * @param notificationScript program that is run on every event that is a warning
- * @param reconfigScript program that is run when the primary has moved
- * @param offsetFirst whether the replica with the most data is promoted before one of a smaller
- *     priority
- * @param failsOverAtOnce whether an ordered failover does not let writes wait first
- * @param failoverCooldownMillis how long after a failover none begins by itself; 0 (the default)
- *     for no such rule
- * @param writeSafety what is done beyond that for acknowledged writes
+ * @param quorum supervisors that must agree before the master is objectively down; at least 1
+ * @param downAfterMillis time without a valid reply after which the master, a replica or a peer is
+ *     subjectively down; at least 1, default 30,000
+ * @param failoverTimeoutMillis the time limit of each failover stage; at least 1, default 180,000
+ * @param parallelSyncs replicas reconfigured at the same time; default 1; with 0 they are
+ *     reconfigured only when the failover times out
+ * @param auth the credentials for the master and its replicas
+ * @param renamedCommands the servers' name for a command, by its upper-case standard name
+ * @param rebootDownAfterMillis how long a restarted master may take to answer before it is down; 0
+ *     (the default) disables the rule
+ * @param refusedDownAfterMillis how long connections must be continuously refused or reset before
+ *     the master is down; 0 (the default) disables the rule
+ * @param guard the min-replicas settings to enforce
+ * @param notificationScript run on every event of level warning
+ * @param reconfigScript run when the master's address changes
+ * @param offsetFirst whether the replication offset outranks the priority in replica selection
+ * @param failsOverAtOnce whether a forced failover skips the pause of writes
+ * @param failoverCooldownMillis how long automatic failover is disabled after a failover; default 0
+ * @param writeSafety the level of protection for acknowledged writes
  * @param priorityMaxLagMillis how far a replica may be behind the master for its priority to count
- * @param zones where the nodes are, and where the master should be
+ * @param zones the zone policy, node zones and failback settings
  * @param postponesOnWrites whether a failover is postponed while replicas receive client writes
  */
 public record PrimarySettings(
@@ -57,7 +54,7 @@ public record PrimarySettings(
   public static final int DEFAULT_PARALLEL_SYNCS = 1;
   public static final long DEFAULT_PRIORITY_MAX_LAG_MILLIS = 5_000;
 
-  /** Replicas speak once a second, and servers count in whole seconds. */
+  /** Replicas acknowledge once a second, and servers measure the lag in whole seconds. */
   private static final Guard STANDARD_GUARD = new Guard(1, 3);
 
   private static final long SHORTEST_WRITE_PAUSE_MILLIS = 1_000;
@@ -133,7 +130,7 @@ public record PrimarySettings(
         WriteSafety.NONE);
   }
 
-  /** What is kept on the primary: the operator's own figures if there are any, or the level's. */
+  /** The guard to enforce: the configured one if it is on, otherwise that of write-safety. */
   public Guard enforcedGuard() {
     if (writeSafety == WriteSafety.NONE) {
       return guard;
@@ -164,9 +161,8 @@ public record PrimarySettings(
   }
 
   /**
-   * How long writes pause at most in a planned failover. A server that takes no writes takes no
-   * hellos of other supervisors either, and whatever they say behind one waits. That must be over
-   * before they find it silent.
+   * The longest pause of writes in a planned failover. A paused server also blocks the peers'
+   * hellos and every command behind them, so the pause must end before the peers mark it as down.
    */
   public static long writePauseMillis(long downAfterMillis) {
     return Math.max(
@@ -245,7 +241,7 @@ public record PrimarySettings(
     return draft.freeze();
   }
 
-  /** The same fields, open for the length of one {@code with}. */
+  /** A mutable copy, used by the {@code with} methods. */
   private static final class Draft {
     private int quorum;
     private long downAfterMillis;

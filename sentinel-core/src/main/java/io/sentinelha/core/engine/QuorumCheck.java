@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a failover could be agreed on and led now, and would be.
+ * The result of SENTINEL CKQUORUM: whether an automatic failover is possible now.
  *
- * @param usable supervisors that are not down and can vote
- * @param quorum whether they are enough to find the primary objectively down
+ * @param usable supervisors that are up and can vote
+ * @param quorum whether they are enough to mark the master as objectively down
  * @param majority whether they are enough to elect a leader
- * @param restraint why none begins by itself all the same
+ * @param restraint what blocks automatic failover regardless of the votes
  */
 public record QuorumCheck(
     int usable, boolean quorum, boolean majority, Optional<Restraint> restraint) {
@@ -24,7 +24,7 @@ public record QuorumCheck(
     return quorum && majority && restraint.isEmpty();
   }
 
-  /** The reply to SENTINEL CKQUORUM, without the sign that tells a status from an error. */
+  /** The reply, without the RESP prefix for a status or an error. */
   public String text() {
     String count = usable + " usable Sentinels. ";
     if (isPassed()) {

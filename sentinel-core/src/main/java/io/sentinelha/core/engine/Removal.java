@@ -6,29 +6,29 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An operator removed a replica or a supervisor from a group. Supervisors keep and exchange these
- * records, so that one that was down learns of the removal, and does not undo a later return.
+ * Records that an operator removed a replica or a supervisor from a group. Supervisors save and
+ * exchange these records, so that one that was down learns of the removal and does not undo a later
+ * return.
  *
  * @param subject a replica's {@code host:port}, or a supervisor's id
- * @param stamp of two records about one subject, the one with the higher stamp counts
+ * @param stamp of two records about one subject, the one with the higher stamp wins
  */
 public record Removal(Kind kind, String subject, long stamp, State state) {
 
-  /** Far above any time of day, and far enough below the last number to be exceeded. */
+  /** Far above any timestamp, and low enough that adding to it cannot overflow. */
   public static final long HIGHEST_STAMP = 1L << 52;
 
-  /** How many words {@link #words} returns. */
+  /** The size of the list that {@link #words} returns. */
   public static final int WORDS = 4;
 
-  /** What was removed. */
   public enum Kind {
     REPLICA,
     SUPERVISOR
   }
 
-  /** What has happened since. */
+  /** What has happened since the removal. */
   public enum State {
-    /** The replica may still be attached to the master, which is no return. */
+    /** The replica may still be attached to the master; that does not count as a return. */
     REMOVED,
     /** This supervisor has seen the master without the replica. */
     DETACHED,
@@ -53,12 +53,12 @@ public record Removal(Kind kind, String subject, long stamp, State state) {
     return new Removal(kind, subject, stamp, next);
   }
 
-  /** As in the state file and between supervisors. */
+  /** The encoding in the state file and between supervisors. */
   public List<String> words() {
     return List.of(word(kind), subject, Long.toString(stamp), word(state));
   }
 
-  /** Reads what {@link #words} writes; empty for anything else. */
+  /** Parses the output of {@link #words}; empty for anything else. */
   public static Optional<Removal> parse(List<String> words) {
     if (words.size() != WORDS || !words.get(2).matches("\\d{1,16}")) {
       return Optional.empty();

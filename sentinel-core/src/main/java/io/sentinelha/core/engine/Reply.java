@@ -1,36 +1,31 @@
 package io.sentinelha.core.engine;
 
 /**
- * The answer to somebody's command, ready to be put on the wire.
+ * The engine's reply to a command, ready to be encoded.
  *
- * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
- * and none without a clause, because the compiler's own order depends on who names them.
+ * <p>Recordings number the types by the {@code permits} clause, so add new ones at its end.
  */
 public sealed interface Reply
     permits Reply.Done, Reply.Refused, Reply.Count, Reply.DownState, Reply.Told {
 
   Reply OK = new Done();
 
-  /** The command was carried out, and what it changed is durable. */
+  /** The command succeeded, and its changes are saved. */
   record Done() implements Reply {}
 
-  /**
-   * The command was refused.
-   *
-   * @param text the whole error, its code word included
-   */
+  /** The command failed; the text begins with the error code. */
   record Refused(String text) implements Reply {}
 
   record Count(long value) implements Reply {}
 
   /**
-   * The answer to a peer that asked about a primary.
+   * The reply to SENTINEL IS-MASTER-DOWN-BY-ADDR.
    *
-   * @param down whether this supervisor finds the primary subjectively down
-   * @param leader whom it voted for in {@code leaderEpoch}; {@code *} for nobody
+   * @param down whether the master is subjectively down here
+   * @param leader the vote in {@code leaderEpoch}; {@code *} for none
    */
   record DownState(boolean down, String leader, long leaderEpoch) implements Reply {}
 
-  /** The command was carried out, and there is something to say about it. */
+  /** The command succeeded, with a message for the operator. */
   record Told(String text) implements Reply {}
 }

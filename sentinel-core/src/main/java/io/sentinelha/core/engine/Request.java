@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a supervisor says on a command channel. Each request that is sent is answered by exactly one
- * event of the same name, or by nothing at all when the channel closes first.
+ * A command that the supervisor sends to a data node or a peer. Each is answered by exactly one
+ * event, or by none if the connection closes first.
  *
- * <p>The order of the permitted types is that of their numbers in recordings: new ones come last,
- * and none without a clause, because the compiler's own order depends on who names them.
+ * <p>Recordings number the types by the {@code permits} clause, so add new ones at its end.
  */
 public sealed interface Request
     permits Request.Hello,
@@ -34,29 +33,26 @@ public sealed interface Request
         Request.RemoveMember,
         Request.TellRemovals {
 
-  /** Are you there? */
   record Ping() implements Request {}
 
-  /** Tell everything about yourself. */
   record Info() implements Request {}
 
   /**
-   * Publish a hello to whoever listens at the node, or hand it to a peer.
+   * Publish a hello on a data node, or send it to a peer.
    *
-   * @param primaryId says in the answer which primary the hello was about
+   * @param primaryId is returned in the answer
    */
   record Hello(long primaryId, String payload) implements Request {}
 
   /**
-   * Ask a peer whether it finds a primary down, and perhaps for its vote.
+   * Ask a peer whether a master is down, and possibly for its vote.
    *
-   * @param primaryId says in the answer which primary was asked about
-   * @param address the primary's address: peers know it by that, not by name
-   * @param epoch the asker's epoch; with a candidate, the election's
-   * @param candidate the id that wants the vote; empty to ask about the primary only
-   * @param electorate the version of those among whom votes are counted; 0 when nobody agreed on
-   *     them
-   * @param ordered whether an operator wants that failover; only said where it matters
+   * @param primaryId is returned in the answer
+   * @param address identifies the master to the peer
+   * @param epoch the sender's current epoch, or that of the election
+   * @param candidate empty if no vote is requested
+   * @param electorate the version of the member list; 0 without a cluster
+   * @param ordered whether an operator requested the failover; sent only if the voter may need it
    */
   record IsDown(
       long primaryId,
@@ -72,16 +68,16 @@ public sealed interface Request
   }
 
   /**
-   * Become a replica of somebody, or a primary, in one transaction that also saves the node's
-   * configuration and cuts off its clients, so that they look for the primary anew.
+   * Send REPLICAOF in a transaction that also rewrites the node's configuration and disconnects its
+   * clients, so that they look up the master again.
    *
-   * @param primary whom to follow; empty to become a primary
-   * @param guard set on the node before anything else, so that a promoted node has it from its
-   *     first write on; {@link Guard#OFF} sends nothing
-   * @param plain the role change alone first and the rest outside of a transaction, for servers on
-   *     which one of the other commands is renamed or forbidden and spoils the transaction
+   * @param primary the new master; empty to promote the node
+   * @param guard set first, so that it covers a promoted node's first write; {@link Guard#OFF}
+   *     sends nothing
+   * @param plain send the commands without a transaction, for servers on which a renamed or
+   *     forbidden command would abort it
    * @param epoch in a lossless group: a node that has seen a later epoch refuses
-   * @param abortsFailover whether FAILOVER ABORT goes first
+   * @param abortsFailover whether FAILOVER ABORT is sent first
    */
   record ChangeRole(
       Optional<Endpoint> primary,
@@ -99,7 +95,7 @@ public sealed interface Request
     }
   }
 
-  /** Stop a script that keeps the node from answering. Never kills one that has written. */
+  /** SCRIPT KILL, for a node that replies BUSY. It never kills a script that has written. */
   record KillScript() implements Request {}
 
   /** Read the node's min-replicas settings. */
@@ -109,11 +105,11 @@ public sealed interface Request
   record SetGuard(Guard guard) implements Request {}
 
   /**
-   * Let clients that write wait. Answered by {@code WritesPaused}.
+   * Pause or resume writes on a node. Answered by {@code WritesPaused}.
    *
-   * @param millis after so long the node goes on by itself; 0 to go on at once
-   * @param cuts whether clients are sent away, too, so that they ask where the primary is
-   * @param mustFollow whether it counts as refused if the node would refuse to become a replica
+   * @param millis the pause expires after this time; 0 to resume now
+   * @param cuts whether clients are also disconnected, so that they look up the master again
+   * @param mustFollow whether the request fails if the node would reject REPLICAOF
    */
   record PauseWrites(long millis, boolean cuts, boolean mustFollow) implements Request {
     public PauseWrites(long millis, boolean cuts) {
@@ -122,21 +118,20 @@ public sealed interface Request
   }
 
   /**
-   * Tell a peer that no failover of a primary may begin by itself. Answered by {@code
-   * FailoversPaused}.
+   * Forward a pause of automatic failover to a peer. Answered by {@code FailoversPaused}.
    *
-   * @param millis for how much longer; 0 when they may begin again
-   * @param stamp tells the later of two such orders
+   * @param millis the remaining time; 0 to resume
+   * @param stamp the higher stamp wins
    */
   record PauseFailovers(long primaryId, String name, long millis, long stamp, String reason)
       implements Request {}
 
   /**
-   * For servers that make no promises: stop replicating, so that INFO stays true. Or resume, unless
-   * the node was fenced in a later epoch; any waiting replica then connects at once. This and the
-   * following requests are answered by {@code ProtocolAnswered}.
+   * Fence a server of a release without promises: it stops replicating, so that its INFO stays
+   * valid. Or lift the fence, unless it has a later epoch; a waiting replica then connects at once.
+   * This and the next five requests are answered by {@code ProtocolAnswered}.
    *
-   * @param up whether to stop replicating, or to resume
+   * @param up true to fence, false to lift the fence
    */
   record FenceReplica(long epoch, boolean up) implements Request {}
 
@@ -144,7 +139,7 @@ public sealed interface Request
   record Demote(long epoch, Endpoint primary) implements Request {}
 
   /**
-   * Copy another server's data up to a position. The answer comes at once; INFO shows the progress.
+   * Copy another server's data up to a position. The answer is immediate; INFO shows the progress.
    *
    * @param history empty for a fenced server that makes no promises
    */
@@ -163,9 +158,9 @@ public sealed interface Request
   record RemoveMember(String id) implements Request {}
 
   /**
-   * Send a peer all removals that are known. Answered by {@code RemovalsAnswered}.
+   * Send a peer all known removals. Answered by {@code RemovalsAnswered}.
    *
-   * @param revision says in the answer which list was sent
+   * @param revision is returned in the answer
    */
   record TellRemovals(long primaryId, String name, long revision, List<Removal> removals)
       implements Request {}

@@ -1,19 +1,18 @@
 package io.sentinelha.core.engine;
 
 /**
- * Why no failover of a primary begins by itself at present. Orders of operators are carried out all
- * the same.
+ * A reason why automatic failover of a master is blocked. Forced failovers still run.
  *
- * @param until the moment at which that ends
- * @param reason for people
+ * @param until when it ends, on the engine's clock
+ * @param reason text for operators
  */
 public record Restraint(long until, String reason) {
 
-  /** A reason that lasts for as long as it is true, whatever {@code until} says at the moment. */
+  /** Lasts as long as the condition holds; {@code until} keeps moving. */
   public static final String LOGIN_REFUSED =
       "the master runs and a replica follows it, but it refuses the supervisors' login";
 
-  /** A reason that ends before {@code until} if the writes stop. */
+  /** Ends before {@code until} if the writes stop. */
   public static final String REPLICAS_RECEIVE_WRITES =
       "the master does not answer the supervisors, but its replicas still receive client writes";
 }

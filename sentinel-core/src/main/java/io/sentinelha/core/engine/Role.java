@@ -1,6 +1,6 @@
 package io.sentinelha.core.engine;
 
-/** What a data node says it is. */
+/** The replication role that a data node reports. */
 public enum Role {
   PRIMARY("master"),
   REPLICA("slave");
@@ -11,7 +11,7 @@ public enum Role {
     this.wireName = wireName;
   }
 
-  /** The word used in INFO, in instance fields and in event payloads. */
+  /** The name in INFO, instance fields and event payloads. */
   public String wireName() {
     return wireName;
   }

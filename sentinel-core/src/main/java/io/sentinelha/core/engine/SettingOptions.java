@@ -6,16 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/**
- * The options of {@code SENTINEL SET}: applied one by one, those before a bad one staying in
- * effect.
- */
+/** Parses and applies the options of {@code SENTINEL SET}, one at a time. */
 public final class SettingOptions {
 
   /**
-   * One option applied.
+   * The result of applying one option.
    *
-   * @param shown the option and its value as they may be shown: a password is not
+   * @param shown the option and its value, with passwords masked
    */
   public record Applied(
       PrimarySettings settings, String shown, int consumed, boolean changesAuth) {}
@@ -36,9 +33,9 @@ public final class SettingOptions {
   private SettingOptions() {}
 
   /**
-   * Applies the option that stands at {@code index}.
+   * Applies the option at {@code index}.
    *
-   * @throws BadOption if it is unknown, lacks its value or has a bad one
+   * @throws BadOption if it is unknown, or its value is missing or invalid
    */
   public static Applied apply(PrimarySettings settings, List<String> words, int index)
       throws BadOption {
@@ -124,7 +121,7 @@ public final class SettingOptions {
     }
     Map<String, String> names = new HashMap<>(settings.renamedCommands());
     if (to.equalsIgnoreCase(from)) {
-      names.remove(standard); // Renamed to itself: the standard name holds again.
+      names.remove(standard); // Renaming a command to itself restores its standard name.
     } else {
       names.put(standard, to);
     }
@@ -155,7 +152,7 @@ public final class SettingOptions {
     return number.orElseThrow();
   }
 
-  /** As strict as Redis about what an operator types: no plus, no leading zeros. */
+  /** Parses as strictly as Redis: no plus sign and no leading zeros. */
   private static OptionalLong parse(String value) {
     if (!value.matches("0|-?[1-9]\\d*")) {
       return OptionalLong.empty();

@@ -9,16 +9,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What may be shown of a supervisor: one moment of its state, immutable, safe to read from any
- * thread. Moments are of the engine's clock, so that the reader counts ages itself; -1 is never.
+ * An immutable snapshot of a supervisor's state, safe to read from any thread. Times are on the
+ * engine's clock, and -1 means never.
  *
- * @param tiltSince since when the supervisor distrusts its clock; -1 when it does not
- * @param tilts how often it has done so since it began
+ * @param tiltSince when tilt mode was entered; -1 outside tilt mode
+ * @param tilts how often tilt mode was entered since the start
  * @param savingFails whether the last attempt to save failed
  * @param periods the tunable periods by wire name, in order, in milliseconds
- * @param simulatedFailures the crashes that were ordered: 1 after an election, 2 after a promotion
+ * @param simulatedFailures bits of SENTINEL SIMULATE-FAILURE: 1 after an election, 2 after a
+ *     promotion
  * @param primaries by name, in the order in which they were added
- * @param electorate who votes; empty when all do that watch a primary
+ * @param electorate empty without a cluster, where all supervisors of a master vote
  */
 public record SupervisorView(
     String myId,
@@ -36,7 +37,7 @@ public record SupervisorView(
     primaries = Collections.unmodifiableMap(new LinkedHashMap<>(primaries));
   }
 
-  /** One of a supervisor that is in no cluster. */
+  /** A view of a supervisor that is in no cluster. */
   public SupervisorView(
       String myId,
       Epoch currentEpoch,
@@ -61,18 +62,17 @@ public record SupervisorView(
   }
 
   /**
-   * One watched primary.
+   * One monitored master with its replicas and peers.
    *
-   * @param address where clients are sent: the promoted replica from the moment at which its
-   *     promotion is known and durable
-   * @param node the data node, which during a failover is the former primary
+   * @param address the address given to clients: the promoted replica once its promotion is saved
+   * @param node the data node, which during a failover is the former master
    * @param objectivelyDownSince -1 when it is not
    * @param failover the stage of this supervisor's own failover, by its wire name
-   * @param guardUnsatisfied whether too few replicas keep up for the primary to take writes
+   * @param guardUnsatisfied whether the master refuses writes for lack of good replicas
    * @param promotable how many replicas could be promoted now
-   * @param restraint why no failover begins by itself, if none may
-   * @param lastLoss what the last failover cost, or a restart without one
-   * @param outage what was seen since it was found down; empty while it is not
+   * @param restraint what blocks automatic failover, if anything
+   * @param lastLoss the data lost in the last failover or restart
+   * @param outage the timeline since the master was marked as down; empty while it is up
    * @param eligibility of each replica, by its address
    * @param zones of those nodes and peers whose zone is known
    */
@@ -144,7 +144,7 @@ public record SupervisorView(
       return zones.getOrDefault(nodeOrPeer, "");
     }
 
-    /** Whether this supervisor is failing it over. */
+    /** Whether this supervisor is running a failover of this master. */
     public boolean isFailingOver() {
       return !failover.equals("none");
     }
@@ -158,7 +158,7 @@ public record SupervisorView(
     }
   }
 
-  /** Whether a failover of a primary could be agreed on and led now. */
+  /** Whether an automatic failover of this master is possible now. */
   public QuorumCheck checkQuorum(PrimaryView primary) {
     int peers =
         (int)
@@ -170,27 +170,27 @@ public record SupervisorView(
         usable, voters(primary), primary.settings().quorum(), primary.restraint());
   }
 
-  /** Among how many a majority is counted. */
+  /** The number of voters from which a majority is computed. */
   public int voters(PrimaryView primary) {
     return electorate.map(Electorate::size).orElse(primary.peers().size() + 1);
   }
 
-  /** Whether somebody's opinion and vote count. */
+  /** Whether the vote and down report of the supervisor with this id count. */
   public boolean isVoter(String id) {
     return electorate.map(e -> e.counts(id)).orElse(true);
   }
 
-  /** How many vote, where that was agreed on; 0 otherwise. */
+  /** The number of cluster members; 0 without a cluster. */
   public int members() {
     return electorate.map(e -> e.voters().size()).orElse(0);
   }
 
-  /** The version of that agreement; 0 when there is none. */
+  /** The version of the member list; 0 without a cluster. */
   public long electorateVersion() {
     return Electorate.versionOf(electorate);
   }
 
-  /** Whether this supervisor itself can agree to anything: it must trust its clock and its disk. */
+  /** A supervisor cannot vote in tilt mode or while it cannot save its state. */
   public boolean canVote() {
     return tiltSince < 0 && !savingFails;
   }
@@ -199,14 +199,14 @@ public record SupervisorView(
    * One data node.
    *
    * @param downSince -1 when it is not subjectively down
-   * @param infoAt when it last reported; -1 for never
-   * @param reconfiguration empty unless it is being pointed at a new primary
-   * @param goodReplicas what a guarded primary reported; -1 when it did not
-   * @param isIncomplete whether it had to leave out a command of its primary
-   * @param isLoading whether it is reading its data from disk
-   * @param isInCluster whether it refuses to be told whom to follow
-   * @param keys how many it holds; empty when it does not say
-   * @param hasFollowed whether it was seen up to date with a primary, be it before a restart
+   * @param infoAt when its last INFO arrived
+   * @param reconfiguration empty unless it is being reconfigured for a new master
+   * @param goodReplicas {@code min_slaves_good_slaves}; -1 if not reported
+   * @param isIncomplete whether it had to skip a command from its master
+   * @param isLoading whether it is loading its data from disk
+   * @param isInCluster whether it is in cluster mode, and so rejects REPLICAOF
+   * @param keys empty if not reported
+   * @param hasFollowed whether it was ever seen connected to the group's master
    */
   public record NodeView(
       Endpoint address,
@@ -242,12 +242,12 @@ public record SupervisorView(
   }
 
   /**
-   * Another supervisor that watches the same primary.
+   * Another supervisor that monitors the same master.
    *
-   * @param sharedBy how many primaries use the link
-   * @param heardAt when its last hello came; before the first one, when the peer became known
-   * @param votedFor the last vote that it told; empty for none
-   * @param abstains whether it said, at most ten seconds ago, that it cannot vote
+   * @param sharedBy how many masters use the link
+   * @param heardAt when its last hello arrived, or else when it was discovered
+   * @param votedFor its last reported vote
+   * @param abstains whether its last INFO, at most ten seconds old, says that it cannot vote
    */
   public record PeerView(
       String runId,

@@ -3,33 +3,32 @@ package io.sentinelha.core.engine;
 import java.util.Optional;
 
 /**
- * What names and values may contain: one rule for orders, configuration files, hellos and saving,
- * so that whatever is accepted can be saved and read back. Lengths are in bytes.
+ * Validates names and values, with one rule for commands, configuration files and hellos, so that
+ * whatever is accepted can be saved and read back. Lengths are in bytes.
  *
- * <p>A name (of a primary, a command, a supervisor) is UTF-8 without control characters. A value,
- * such as a password, is any bytes; an order may hold none of the control characters of ASCII, as
- * in Redis from 8.6 on, but a file may say them in quotes.
+ * <p>A name (of a master, a command or a supervisor) is UTF-8 without control characters. A value,
+ * such as a password, is any bytes. As in Redis 8.6 and later, a command may not contain ASCII
+ * control characters, but a file may have them in quotes.
  */
 public final class TextRule {
 
-  /** The longest name. */
   public static final int LONGEST_NAME = 1_024;
 
-  /** The longest value; a token that stands in for a password has a few thousand bytes. */
+  /** Leaves room for tokens used as passwords, which have a few thousand bytes. */
   public static final int LONGEST_VALUE = 65_536;
 
   private static final int MOST_SHOWN = 256;
 
   private TextRule() {}
 
-  /** Why a primary cannot have this name; empty when it can. */
+  /** Why this is not a valid master name; empty if it is valid. */
   public static Optional<String> objectionToPrimary(String name) {
-    // A comma ends a field of the hello: Redis takes such a name and then cannot find its peers.
+    // A comma separates the fields of a hello. Redis accepts such a name, then finds no peers.
     return objection(name)
         .or(() -> name.indexOf(',') < 0 ? Optional.empty() : Optional.of("it contains a comma"));
   }
 
-  /** Why this can be no name; empty when it can. */
+  /** Why this is not a valid name; empty if it is valid. */
   public static Optional<String> objection(String name) {
     if (name.isEmpty()) {
       return Optional.of("it is empty");
@@ -46,8 +45,8 @@ public final class TextRule {
   }
 
   /**
-   * Whether a supervisor can be called this: a name without blanks and commas, which would break
-   * hellos and lines, and without what stands for bytes that could not be read.
+   * Whether this is a valid supervisor id: a name without spaces or commas, which would break
+   * hellos and configuration lines, and without the Unicode replacement character.
    */
   public static boolean isId(String text) {
     for (int i = 0; i < text.length(); i++) {
@@ -65,12 +64,11 @@ public final class TextRule {
             .noneMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0xfffd);
   }
 
-  /** Whether a value holds a control character of ASCII. */
   public static boolean hasControl(String value) {
     return value.chars().anyMatch(c -> c < 0x20 || c == 0x7f);
   }
 
-  /** Whether a text has more bytes than this. */
+  /** Whether the UTF-8 encoding has more bytes than this. */
   public static boolean isLonger(String text, int bytes) {
     return text.length() > bytes
         || (text.length() > bytes / 3 && text.codePoints().map(TextRule::length).sum() > bytes);
@@ -84,24 +82,24 @@ public final class TextRule {
     return codePoint < 0x800 ? 2 : codePoint < 0x10000 ? 3 : 4;
   }
 
-  /** Half a pair stands for a byte that is not UTF-8, and occurs in no real text. */
+  /** A lone surrogate represents a byte that is not valid UTF-8. */
   private static boolean isByte(int codePoint) {
     return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
   }
 
-  /** A text that others chose, for a message: visible, and cut where it gets long. */
+  /** Escapes and truncates untrusted text for use in a message. */
   public static String printable(String text) {
     return visible(brief(text));
   }
 
-  /** A text on one line, with those characters spelled out that a terminal does not show. */
+  /** Escapes control and invisible characters, so that the text is one visible line. */
   public static String visible(String text) {
     StringBuilder shown = new StringBuilder();
     text.codePoints().forEach(c -> append(shown, c));
     return shown.toString();
   }
 
-  /** A text, or the beginning of a long one. */
+  /** Truncates a long text. */
   public static String brief(String text) {
     int length = text.codePointCount(0, text.length());
     return length <= MOST_SHOWN

@@ -3,15 +3,18 @@ package io.sentinelha.core.engine;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How much is done so that no acknowledged write is lost. Each level includes the one before. */
+/**
+ * The {@code write-safety} levels, which protect acknowledged writes. Each includes the previous
+ * one.
+ */
 public enum WriteSafety {
-  /** What the operator set by hand, and no more. */
+  /** Only explicitly configured min-replicas settings are enforced. */
   NONE,
-  /** A primary that no replica hears of soon refuses writes. */
+  /** A master that loses contact with its replicas soon refuses writes. */
   GUARDED,
   /**
-   * Writes are acknowledged when replicas have them, and nobody is promoted who may lack one. Where
-   * the servers cannot hold replies back, it bounds what can be lost.
+   * A write is acknowledged once replicas have it, and a replica that may lack one is not promoted.
+   * On Redis and Valkey, which cannot delay replies, this only limits the loss.
    */
   LOSSLESS,
   /** Reads on the master are never stale and never show an unconfirmed write. */
@@ -22,7 +25,7 @@ public enum WriteSafety {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** The level of this name, in whatever case. */
+  /** Finds a level by name, ignoring case. */
   public static Optional<WriteSafety> of(String name) {
     for (WriteSafety level : values()) {
       if (level.wireName().equalsIgnoreCase(name)) {

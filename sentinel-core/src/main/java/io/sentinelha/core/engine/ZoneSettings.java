@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  *
  * @param nodes zones of the nodes that report none in INFO
  * @param failbackNode the node that the master role returns to
- * @param failbackZone the zone that the master role returns to; the node goes first
+ * @param failbackZone the zone that the master role returns to; {@code failbackNode} takes
+ *     precedence
  * @param failbackAfterMillis how long a replica must be healthy before the role returns to it
  */
 public record ZoneSettings(
@@ -85,7 +86,7 @@ public record ZoneSettings(
   }
 
   /**
-   * Returns a zone name, or an empty text, unchanged.
+   * Returns the argument if it is empty or a valid zone name.
    *
    * @throws IllegalArgumentException for any other text
    */

@@ -1,23 +1,22 @@
 /**
- * The decisions of a supervisor, as a state machine: events go in, effects come out. Nothing here
- * performs I/O, reads a clock, starts a thread, logs, or draws a random number of its own; time
- * arrives in events and chance is a generator that is passed in. The same events therefore always
- * give the same effects, in production, in simulation and in replay.
+ * A supervisor's decisions, as a state machine: events go in, effects come out. The engine does no
+ * I/O, reads no clock, starts no thread and logs nothing; the caller passes in the time and the
+ * random generator. The same events therefore give the same effects in production, simulation and
+ * replay.
  *
- * <p>This package has the values: events, effects and what is in them, the durable state, the view.
- * They share one package because released signatures name them by it. The deciding code is in the
- * packages below, which know each other in one direction only:
+ * <p>This package holds the value types: events, effects, the durable state and the view. They
+ * share a package because the released API names them here. The logic is in the subpackages, which
+ * depend on each other in one direction:
  *
  * <pre>
  * machine → watch → failover → model → context → values
  * machine → account → model
  * </pre>
  *
- * <p>One thread owns an engine. The shell (package {@code runtime}) feeds it and carries out its
- * effects in order. Times are in milliseconds, because every directive, field and reply of the
- * contract is; they come from a monotonic clock, so only differences mean anything.
+ * <p>One thread owns an engine. Package {@code runtime} feeds it and carries out its effects in
+ * order. Times are milliseconds of a monotonic clock, so only their differences have meaning.
  *
- * <p>Depends on the JDK and {@code io.sentinelha.quorum} alone.
+ * <p>Depends only on the JDK and {@code io.sentinelha.quorum}.
  */
 @NullMarked
 package io.sentinelha.core.engine;

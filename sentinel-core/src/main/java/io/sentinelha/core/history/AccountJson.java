@@ -11,13 +11,13 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The form in which accounts are kept and shown. Field names are a contract: see docs. */
+/** Converts a failover record to the JSON that is stored and shown. The keys are a public API. */
 final class AccountJson {
 
   private static final DateTimeFormatter MILLIS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** Time of day minus the engine's moment, in milliseconds. */
+  /** Wall-clock time minus engine time, in milliseconds. */
   private final long offset;
 
   private AccountJson(long offset) {

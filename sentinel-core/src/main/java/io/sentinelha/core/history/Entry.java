@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One remembered attempt.
+ * One failover attempt in the history, rendered as JSON.
  *
- * @param summary names and values for a list
- * @param offset time of day minus the engine's moment, as first taken for it
- * @param earlier what an earlier life of the process told of it
- * @param json the whole account, one line
+ * @param summary the fields shown in a list
+ * @param offset wall-clock time minus engine time, fixed when the attempt was first recorded
+ * @param earlier the record loaded from the file, if the attempt predates this process
+ * @param json the whole record, on one line
  */
 record Entry(
     String id,
@@ -43,9 +43,9 @@ record Entry(
   }
 
   /**
-   * What was read back: if it had not come to its end, it never will.
+   * An entry loaded from the file. An unfinished attempt is marked as interrupted.
    *
-   * @throws IOException if it is no account
+   * @throws IOException if it is not a failover record
    */
   static Entry old(ObjectNode json) throws IOException {
     if (!json.path("id").isTextual() || !json.path("primary").isTextual()) {
@@ -69,14 +69,14 @@ record Entry(
         json.toString());
   }
 
-  /** Whether it was told by an earlier life of the process. */
+  /** Whether it was loaded from the file. */
   boolean isOld() {
     return earlier.isPresent();
   }
 
   /**
-   * Whether this life of the process may tell more of the attempt that an earlier life told of. An
-   * epoch may come back when a configuration is restored from a backup; that is another attempt.
+   * Whether a new record continues this interrupted attempt. An epoch can also recur after a
+   * configuration is restored from a backup; that is a different attempt.
    */
   boolean isContinuedBy(ObjectNode news) {
     return earlier
@@ -85,13 +85,10 @@ record Entry(
         .isPresent();
   }
 
-  /**
-   * What this life of the process tells about an attempt of which an earlier life told more: who
-   * voted and why a replica was chosen is not thrown away.
-   */
+  /** Merges a new record into the loaded one, keeping the loaded votes and replica verdicts. */
   Entry continuedBy(ObjectNode news, long newOffset) {
     ObjectNode whole = earlier.orElseThrow().deepCopy();
-    // News are whole each time, so they go behind what the earlier life told, never behind news.
+    // Each new record is complete, so append it to the loaded timeline, not to the last merge.
     ArrayNode timeline = whole.withArray("timeline").deepCopy();
     news.withArray("timeline").forEach(timeline::add);
     for (String field : List.of("outcome", "reason", "to", "loss", "leader")) {
@@ -125,12 +122,12 @@ record Entry(
     return fields;
   }
 
-  /** A value that may be unknown; unknown is an empty text. */
+  /** Null and missing values become an empty string. */
   private static String text(JsonNode value) {
     return value.isNull() || value.isMissingNode() ? "" : value.asText();
   }
 
-  /** The first attempt begins with its crisis; one that follows a failed one, with its election. */
+  /** The first attempt begins with the outage, a retry with its election. */
   private static String began(JsonNode timeline) {
     boolean followsAnother = false;
     for (JsonNode moment : timeline) {

@@ -22,18 +22,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last failovers, in memory and in a file. Whoever tells of one does not wait: rendering and
- * writing are done a little later, on a thread of their own. A reader that comes before that
- * renders what waits, so it sees all that was told, unless many primaries fail at once.
+ * Keeps the recent failover records in memory and in a file. A background thread renders and writes
+ * them, so adding one never blocks. A reader renders pending records itself, and so sees all of
+ * them unless many masters fail at once.
  */
 public final class FailoverHistory implements AutoCloseable {
 
   /**
-   * How much is kept; the oldest goes first.
+   * The size limits; the oldest records are dropped first.
    *
-   * @param perPrimary attempts per primary
-   * @param overall attempts of all primaries
-   * @param bytes of all of them
+   * @param perPrimary attempts per master
+   * @param overall attempts of all masters
+   * @param bytes the total size
    */
   public record Bounds(int perPrimary, int overall, long bytes) {
 
@@ -46,12 +46,12 @@ public final class FailoverHistory implements AutoCloseable {
   private static final long REST_MILLIS = 500;
   private static final long LONGEST_END_MILLIS = 200;
 
-  /** Readers run on threads that answer everybody else, too. */
+  /** Limited because readers run on threads that also serve other clients. */
   private static final int MOST_RENDERED_BY_READER = 20;
 
   private static final String ACCOUNTS = "accounts";
 
-  /** Since 2 a loss says what its figure is worth; see {@link FirstForm}. */
+  /** Version 2 added the certainty of a loss; see {@link FirstForm}. */
   private static final int VERSION = 2;
 
   private final HistoryFile file;
@@ -64,30 +64,30 @@ public final class FailoverHistory implements AutoCloseable {
   private boolean isUnsaved;
   private boolean closed;
 
-  /** Held for one account at a time, and taken before the monitor. Fair, or readers would wait. */
+  /**
+   * Held for one record at a time, and taken before the monitor. Fair, so readers do not starve.
+   */
   private final Lock rendering = new ReentrantLock(true);
 
-  /** Oldest first; used with {@link #rendering} from the start on. */
+  /** Oldest first; guarded by {@link #rendering}. */
   private final List<Entry> entries = new ArrayList<>();
 
   private boolean failing;
 
-  /**
-   * @param offset the time of day minus the engine's moment, in milliseconds
-   */
+  /** {@code offset} supplies wall-clock time minus engine time, in milliseconds. */
   public FailoverHistory(HistoryFile file, LongSupplier offset, Bounds bounds) {
     this.file = file;
     this.offset = offset;
     this.bounds = bounds;
   }
 
-  /** Reads what an earlier life left, and begins to write. Never fails. */
+  /** Loads the file and starts the writer thread. A damaged file is set aside. */
   public void start() {
     rendering.lock();
     try {
       file.read().ifPresent(this::load);
     } catch (IOException e) {
-      setAside(String.valueOf(e.getMessage())); // Or the next write would replace it.
+      setAside(String.valueOf(e.getMessage())); // The next write would replace it.
     } finally {
       rendering.unlock();
     }
@@ -125,22 +125,22 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  /** Remembers an account, in place of an earlier one of the same attempt. Returns at once. */
+  /** Adds a record, replacing an earlier one of the same attempt. Does not block. */
   public synchronized void take(Account account) {
     waiting.put(account.id(), new Told(account, offset.getAsLong()));
     isUnsaved = true;
     notifyAll();
   }
 
-  /** Summaries of one primary's last attempts, the newest first. */
+  /** Summaries of one master's last attempts, the newest first. */
   public List<Map<String, String>> list(String primary, int count) {
     return of(primary).stream().limit(count).map(Entry::summary).toList();
   }
 
   /**
-   * A whole account as JSON.
+   * One record as JSON.
    *
-   * @param id its id, or the epoch in it; empty for the newest
+   * @param id its id or its epoch; empty for the newest
    */
   public Optional<String> json(String primary, Optional<String> id) {
     return of(primary).stream()
@@ -167,11 +167,11 @@ public final class FailoverHistory implements AutoCloseable {
         save(rendered(Integer.MAX_VALUE));
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Told to stop by whoever stops the process.
+      Thread.currentThread().interrupt(); // The process is shutting down.
     }
   }
 
-  /** False when closed and all is saved. */
+  /** Returns false once the history is closed and everything is saved. */
   private synchronized boolean awaitNews() throws InterruptedException {
     while (!isUnsaved && !closed) {
       wait();
@@ -182,7 +182,7 @@ public final class FailoverHistory implements AutoCloseable {
     return hasNews;
   }
 
-  /** All entries, when at most so many of the accounts that wait have been added. */
+  /** Renders at most this many pending records, then returns all entries. */
   private List<Entry> rendered(int most) {
     int left = most;
     while (left > 0 && renderNext()) {
@@ -212,7 +212,7 @@ public final class FailoverHistory implements AutoCloseable {
     return waiting.keySet().stream().findFirst().map(waiting::remove);
   }
 
-  /** An attempt keeps its place, whatever more is told of it. */
+  /** An updated attempt keeps its position. */
   private void add(Told told) {
     Account account = told.account();
     int at = lastOf(account.id());
@@ -223,7 +223,7 @@ public final class FailoverHistory implements AutoCloseable {
         entries.set(at, old.continuedBy(news, told.offset()));
         return;
       }
-      at = -1; // The same epoch once more is another attempt.
+      at = -1; // A different attempt in the same epoch.
     }
     long when = at >= 0 ? entries.get(at).offset() : told.offset();
     Entry entry = Entry.of(AccountJson.of(account, when), when);
@@ -286,8 +286,8 @@ public final class FailoverHistory implements AutoCloseable {
   }
 
   /**
-   * Leaves processors and disk to the failover that is being told of, for which clients wait. A
-   * thousand primaries that die together are a few writes then, too. Called with the monitor.
+   * Delays the write, to leave CPU and disk to the failover and to batch mass failures. The caller
+   * holds the monitor.
    */
   private void rest() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(REST_MILLIS);
@@ -296,7 +296,7 @@ public final class FailoverHistory implements AutoCloseable {
     }
   }
 
-  /** Writes what waits and ends; gives up after a fifth of a second. */
+  /** Writes pending records and stops the thread; waits at most 200 ms. */
   @Override
   public void close() {
     synchronized (this) {

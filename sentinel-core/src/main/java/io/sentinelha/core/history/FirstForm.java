@@ -3,8 +3,8 @@ package io.sentinelha.core.history;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
- * Reads accounts as the first release wrote them. It said that 0 bytes were lost when it knew of
- * none, which is no more than not knowing.
+ * Upgrades failover records from version 1 of the history file, which wrote an unknown loss as 0
+ * bytes.
  */
 final class FirstForm {
 
@@ -13,7 +13,7 @@ final class FirstForm {
 
   private FirstForm() {}
 
-  /** The same in the present form; what is in that form already stays as it is. */
+  /** Upgrades a record in place; a current one is unchanged. */
   static ObjectNode renewed(ObjectNode account) {
     if (account.path("loss") instanceof ObjectNode loss
         && !loss.isEmpty()

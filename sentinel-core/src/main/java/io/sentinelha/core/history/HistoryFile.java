@@ -3,19 +3,15 @@ package io.sentinelha.core.history;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The file behind a history. */
+/** The storage of the failover history. */
 public interface HistoryFile {
 
   /** The whole content; empty when there is no file. */
   Optional<byte[]> read() throws IOException;
 
-  /** Replaces the content at one instant: whoever reads finds the old one or the new one. */
+  /** Replaces the content atomically. */
   void write(byte[] content) throws IOException;
 
-  /**
-   * Gives the file another name, so that a new one can be begun and nothing is thrown away.
-   *
-   * @return the other name
-   */
+  /** Renames a damaged file so that it is kept, and returns its new name. */
   String setAside() throws IOException;
 }

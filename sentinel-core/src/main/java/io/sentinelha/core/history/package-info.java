@@ -1,10 +1,9 @@
 /**
- * What is remembered of past failovers, for people: bounded, kept in a file of its own, and no
- * promise to anybody. A file that cannot be read or written costs the memory and nothing else.
+ * The failover history: a bounded list of failover records in a file of its own. It is
+ * informational, so a file that cannot be read or written affects nothing else.
  *
- * <p>The engine tells what happened in moments of its own clock; the time of day is added here.
- * Where the file is stands behind {@link io.sentinelha.core.history.HistoryFile}. Used by {@code
- * runtime}.
+ * <p>This package converts the engine's times to wall-clock time. Package {@code runtime} uses it
+ * and supplies the {@link io.sentinelha.core.history.HistoryFile}.
  */
 @NullMarked
 package io.sentinelha.core.history;

@@ -26,7 +26,7 @@ final class AclUser {
     this.rules = rules;
   }
 
-  /** By name. */
+  /** Returns the users by name. */
   static Map<String, AclUser> parse(List<String> lines) {
     Map<String, AclUser> users = new TreeMap<>();
     for (String line : lines) {

@@ -4,7 +4,9 @@ import io.sentinelha.core.engine.Endpoint;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The orders that can be given by HTTP. Each ends with the reason for a refusal, or empty. */
+/**
+ * The commands that the HTTP API offers. Each completes with an error message, or empty on success.
+ */
 public interface Controls {
 
   CompletableFuture<Optional<String>> switchover(
@@ -12,6 +14,6 @@ public interface Controls {
 
   CompletableFuture<Optional<String>> failover(String name);
 
-  /** Lets no failover begin by itself for so long; 0 ends a pause. */
+  /** Pauses automatic failover for this long; 0 resumes it. */
   CompletableFuture<Optional<String>> pause(String name, long millis);
 }

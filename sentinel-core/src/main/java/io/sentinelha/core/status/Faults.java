@@ -18,10 +18,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What is wrong with one primary's group at this moment. */
+/** Finds the current faults of one master's group, each with a remedy, for status and doctor. */
 final class Faults {
 
-  /** Supervisors notice a silent primary up to a ping apart, and then ask each other. */
+  /** Supervisors detect a failure up to one ping apart, and then query each other. */
   private static final long AGREEMENT_MILLIS = 2_000;
 
   /** A failover that works takes a fraction of this. */
@@ -88,7 +88,7 @@ final class Faults {
     }
   }
 
-  /** The supervisors may never have met those replicas, so only the master can tell. */
+  /** The supervisors may never have seen those replicas, so this relies on the master's INFO. */
   private Optional<Finding> awaited() {
     return primary
         .node()

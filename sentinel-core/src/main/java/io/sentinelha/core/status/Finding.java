@@ -3,11 +3,11 @@ package io.sentinelha.core.status;
 import io.sentinelha.core.engine.Endpoint;
 
 /**
- * Something that an operator should know.
+ * A problem or a piece of advice for the operator, with its remedy.
  *
- * @param code for programs; the text may change
- * @param subject the address that it is about; with the code it is the same on every supervisor
- * @param since a moment of the engine's clock; -1 when none is known
+ * @param code a stable identifier for programs; the text may change
+ * @param subject the address concerned; with the code, it identifies the finding across supervisors
+ * @param since on the engine's clock; -1 if unknown
  */
 public record Finding(
     Severity severity, String code, String subject, String text, long since, String remedy) {
@@ -16,9 +16,9 @@ public record Finding(
   public enum Severity {
     /** Writes fail now, or no failover would happen. */
     CRITICAL,
-    /** Something has failed, and the group copes. */
+    /** Something has failed, but the group still works. */
     WARNING,
-    /** Nothing has failed, but the set-up has a weak spot. */
+    /** Nothing has failed, but the setup has a weakness. */
     ADVICE
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What keeps a lossless group from confirming writes, or weakens its guarantee. */
+/** Finds what keeps a lossless group from confirming writes, or weakens its guarantee. */
 final class LosslessFindings {
 
   private LosslessFindings() {}

@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What decides whether a data node can replicate from another one. It holds secrets, so it lives
- * for one check and never reaches the engine, the recorder or the log. An empty value is unknown.
+ * The replication credentials, TLS setting, ACL users and version of a data node, for {@link
+ * Precheck}. It holds secrets, so it lives for one check and never reaches the engine, the recorder
+ * or the log. An empty value is unknown.
  */
 public final class NodeConfig {
 
-  /** What to ask a node; the constructor takes the replies in this order. */
+  /** The commands to send to a node; the constructor takes the replies in this order. */
   public static final List<List<String>> QUERIES =
       List.of(
           List.of("CONFIG", "GET", "masterauth"),

@@ -6,22 +6,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What a running supervisor tells operators, by RESP and by HTTP alike. Any thread may ask. */
+/** The status queries of a running supervisor, shared by RESP and HTTP. Thread-safe. */
 public interface Overview {
 
   SupervisorView view();
 
-  /** Has the nodes of a primary report soon, unless they did within a second. */
+  /** Requests INFO from a master's nodes, unless their last one is under a second old. */
   void refresh(String name);
 
   /**
-   * A {@link StatusJson} document, from fresh reports where the primaries are few.
+   * A {@link StatusJson} document, from fresh INFO replies unless there are many masters.
    *
-   * @param name of one primary; empty for all
+   * @param name of one master; empty for all
    */
   CompletableFuture<String> status(Optional<String> name);
 
-  /** The fields of a forecast, from fresh reports; empty when the primary is not watched. */
+  /** The fields of a what-if forecast, from fresh INFO replies; empty if the master is unknown. */
   CompletableFuture<Optional<Map<String, Object>>> forecast(String name);
 
   /** The same for the loss of a zone; empty also from an implementation that knows no zones. */
@@ -33,9 +33,9 @@ public interface Overview {
   /** Whether a group's nodes could replicate from each other, from their configuration now. */
   CompletableFuture<List<Precheck.Item>> precheck(SupervisorView.PrimaryView primary);
 
-  /** Summaries of a primary's last failovers, the newest first. */
+  /** Summaries of a master's last failovers, the newest first. */
   List<Map<String, String>> history(String name, int count);
 
-  /** The whole account of one of them, as JSON; without an id, of the last. */
+  /** One failover record as JSON; without an id, the newest. */
   Optional<String> account(String name, Optional<String> id);
 }

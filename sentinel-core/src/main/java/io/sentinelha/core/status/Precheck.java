@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds out, for the master and each replica that could replace it, whether the other nodes can
- * replicate from it and clients can log in to it. No text contains a password or its hash.
+ * Checks, for the master and each replica that could replace it, whether the other nodes can
+ * replicate from it and clients can log in to it. No result contains a password or its hash.
  */
 public final class Precheck {
 

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/** Which data node may be sent writes or reads, for load balancers. */
+/** Health checks for load balancers: whether a data node may be sent writes or reads. */
 public final class Roles {
 
-  /** Reports that are no further apart were asked for together. */
+  /** INFO replies this close together count as simultaneous. */
   private static final long TOGETHER_MILLIS = 100;
 
   private static final Pattern REPLICA_LINE =
@@ -23,8 +23,8 @@ public final class Roles {
   private Roles() {}
 
   /**
-   * Why a node must not be sent writes; empty when it is the master. One that this supervisor alone
-   * cannot reach stays the master.
+   * Why a node must not be sent writes; empty if it is the master. A master that is only
+   * subjectively down still passes.
    */
   public static Optional<String> objectionToMaster(PrimaryView primary, String node) {
     if (!is(primary.address(), node)) {
@@ -73,8 +73,8 @@ public final class Roles {
   }
 
   /**
-   * How many bytes each linked replica lacks. Offsets of different moments say nothing, so they
-   * come from reports made together, or else from what the master last had acknowledged.
+   * The lag of each connected replica, in bytes. Only offsets of the same time are comparable, so
+   * they come from simultaneous INFO replies, or else from the master's list of replicas.
    */
   public static Map<Endpoint, Long> lags(PrimaryView primary) {
     NodeView master = primary.node();

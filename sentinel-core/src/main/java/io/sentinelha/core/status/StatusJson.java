@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One supervisor's status as a document. Field names are a contract: see docs/metrics.md. */
+/** Renders one supervisor's status as JSON. The keys are a public API. */
 public final class StatusJson {
 
   /**
-   * What the view does not know.
+   * Facts that are not in the engine's view.
    *
    * @param wallMillis the time of day
    * @param findings about the process and its machine
@@ -37,7 +37,7 @@ public final class StatusJson {
     this.now = now;
   }
 
-  /** The status of these primaries at a moment of the engine's clock. */
+  /** The status of these masters; {@code now} is on the engine's clock. */
   public static String of(
       SupervisorView view, Collection<PrimaryView> primaries, long now, Surroundings around) {
     StatusJson status = new StatusJson(view, now);

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The remaining steps of a rolling upgrade: replicas first, since newer servers load older dumps.
+ * Lists the remaining steps of a rolling upgrade: replicas first, since newer servers load older
+ * dumps.
  */
 final class UpgradeOrder {
 

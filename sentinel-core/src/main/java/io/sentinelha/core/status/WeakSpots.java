@@ -7,7 +7,7 @@ import io.sentinelha.quorum.Ballot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What in the set-up of one primary's group will hurt when something fails. */
+/** Finds weaknesses in a group's quorum, replicas and guard that would matter in a failure. */
 final class WeakSpots {
 
   private static final int FEWEST_SUPERVISORS = 3;

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Weak spots in how a group is spread over zones. A group without zones has none. */
+/** Finds weaknesses in how a group is spread over zones. A group without zones has none. */
 final class ZoneFindings {
 
   private ZoneFindings() {}

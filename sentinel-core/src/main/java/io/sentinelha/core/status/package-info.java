@@ -1,4 +1,4 @@
-/** What operators are shown of a supervisor: its state, what is wrong, and what to do about it. */
+/** What operators are shown of a supervisor: its state, its findings and their remedies. */
 @NullMarked
 package io.sentinelha.core.status;
 

@@ -5,18 +5,18 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.LinkView;
 import java.util.Optional;
 
-/** Somebody at the other end of a link of the copy. */
+/** A simulated data node or peer that answers the engine during a dry run. */
 interface Actor {
 
-  /** Whether it can be connected to, and answers. */
+  /** Whether it accepts connections and replies. */
   boolean isAlive();
 
-  /** What it answers to a request; empty for nothing. */
+  /** The reply to a request; empty if it sends none. */
   Optional<Event> answer(Effect.Send send, long now);
 
   /**
-   * Whether somebody that was last seen like this would go on to answer. One whose ping is
-   * unanswered for half the time that makes it down is given up by its link as well.
+   * Whether a node or peer in this state is expected to reply. Like the real link, this gives up
+   * when a ping is unanswered for half of down-after.
    */
   static boolean answers(LinkView link, boolean down, long downAfterMillis, long now) {
     boolean silent =

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would happen if a primary died at this moment, as far as one supervisor can see.
+ * The result of what-if: what would happen if a master failed now, as one supervisor sees it.
  *
- * @param address where the primary is now
- * @param agreeing supervisors that would find it down, this one included
+ * @param address the current master
+ * @param agreeing supervisors that would mark it as down, including this one
  * @param quorum as configured: how many must agree
- * @param voters among how many a majority is counted, the dead included
- * @param votes that this supervisor would get, its own included; 0 when it would not stand
- * @param needed votes that make a leader: the majority of the voters, or the quorum if that is more
- * @param downAfterMillis silence after which it would be found down
- * @param refusedDownAfterMillis refused connections after which it would be found down; 0 for never
- * @param tiltMillis for how long this supervisor would first distrust its clock and do nothing
- * @param awaitedMillis for how long the primary would be waited for, because no replica has been up
- *     to date with it since that was started; 0 for not at all
- * @param peers every other supervisor, in the order in which they became known
- * @param replicas what the choice made of each, in the order in which they became known
+ * @param voters all voters, including those that are down
+ * @param votes that this supervisor would get, including its own; 0 if it would start no election
+ * @param needed votes needed to lead: the majority or the quorum, whichever is higher
+ * @param downAfterMillis time without a reply until it is marked as down
+ * @param refusedDownAfterMillis the same for refused connections; 0 if that rule is off
+ * @param tiltMillis the remaining time in tilt mode, which would delay the failover
+ * @param awaitedMillis how long the failover would wait for the master, because no replica has
+ *     synced with it since restarting
+ * @param peers the other supervisors, in the order of discovery
+ * @param replicas the selection result for each, in the order of discovery
  */
 public record Forecast(
     String name,
@@ -43,7 +43,6 @@ public record Forecast(
     replicas = List.copyOf(replicas);
   }
 
-  /** How it would end. */
   public enum Outcome {
     PROMOTION("failover"),
     NO_AGREEMENT("no-agreement"),
@@ -65,29 +64,27 @@ public record Forecast(
       this.word = word;
     }
 
-    /** For programs. */
+    /** The value in replies and JSON. */
     public String word() {
       return word;
     }
   }
 
   /**
-   * Another supervisor.
+   * How a peer would respond.
    *
-   * @param agrees whether it would say that the primary is down
+   * @param agrees whether it would report the master as down
    * @param votes whether this supervisor would get its vote
-   * @param text what is known of it, for people
+   * @param text its state, for operators
    */
   public record Witness(
       String runId, Endpoint address, boolean agrees, boolean votes, String text) {}
 
   /**
-   * A replica.
+   * The selection result for one replica.
    *
-   * @param judgement what the choice made of it
-   * @param reason with the figures on which it rests
-   * @param priority as last reported; lower goes first, 0 is never promoted
-   * @param offset how far it said that it had come in its primary's stream
+   * @param priority as last reported; the lowest is preferred, and 0 is never promoted
+   * @param offset its last reported replication offset
    */
   public record Candidate(
       Endpoint address, Judgement judgement, String reason, int priority, long offset) {}
@@ -102,7 +99,7 @@ public record Forecast(
     return isFailover() ? best() : Optional.empty();
   }
 
-  /** The replica that would be chosen if it came to a choice; empty when none is fit. */
+  /** The replica that selection would choose, even without a leader; empty if none is eligible. */
   public Optional<Endpoint> best() {
     return replicas.stream()
         .filter(r -> r.judgement() == Judgement.CHOSEN)

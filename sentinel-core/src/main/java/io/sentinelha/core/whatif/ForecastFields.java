@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** A forecast as names with texts, or with lists of such maps: the form of replies and of JSON. */
+/** Converts a forecast to the nested maps of strings that RESP replies and JSON are built from. */
 public final class ForecastFields {
 
   private ForecastFields() {}

@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far a connected replica will have come when its primary dies. Reports of nodes that are well
- * are up to an INFO period old, those of a replica without its primary are young: to compare them
- * as they are would find the broken one ahead. So a connected replica is taken to have all that
- * anybody was seen to have, unless it had less than another one had earlier: then it lags, and says
- * that it is connected only because it did not notice yet.
+ * Estimates a connected replica's offset at the master's failure. Healthy replicas are polled less
+ * often than disconnected ones, so raw offsets would favor a broken replica. A connected replica is
+ * therefore given the highest offset seen, unless it was behind an earlier sample of another node,
+ * which shows that it lags.
  */
 final class Furthest {
 
-  /** What is under way between two nodes does not make a replica one that lags. */
+  /** Replication delay up to this time does not count as lag. */
   private static final long UNDER_WAY_MILLIS = 1_000;
 
   private record Sighting(String stream, long moment, long offset) {}
@@ -36,7 +35,7 @@ final class Furthest {
         .ifPresent(sightings::add);
   }
 
-  /** The offset that a replica which says that it is connected will have. */
+  /** The expected offset of a replica whose link is up. */
   long of(NodeView replica) {
     long own = replica.offset();
     long most = own;

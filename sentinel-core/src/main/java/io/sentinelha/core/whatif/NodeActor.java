@@ -21,9 +21,8 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * A data node that says what it last said, except for what is known to change: a connected replica
- * goes on to receive until its primary dies, and from then on its link is down. It becomes a
- * primary when it is told to.
+ * A simulated data node that repeats its last INFO, with the predictable changes: a connected
+ * replica receives writes until the master fails, then loses its link, and accepts a promotion.
  */
 final class NodeActor implements Actor {
 
@@ -66,8 +65,7 @@ final class NodeActor implements Actor {
   static NodeActor dead(PrimaryView primary, Event.Cause end) {
     NodeView node = primary.node();
     NodeActor actor = new NodeActor(false, false, lastInfo(node, false), 0, node.address(), 0, end);
-    // An earlier offset, which only the current replicas have reached, stands in for the offset
-    // log.
+    // An earlier offset, which only the current replicas have reached, replaces the offset log.
     actor.earlier =
         node.history()
             .map(
@@ -95,8 +93,8 @@ final class NodeActor implements Actor {
   /**
    * A replica as it was last seen.
    *
-   * @param dead the primary that dies
-   * @param furthest how far a connected replica will have come
+   * @param dead the master that fails
+   * @param furthest estimates the offset of a connected replica
    */
   static NodeActor asSeen(
       NodeView node,
@@ -139,16 +137,16 @@ final class NodeActor implements Actor {
       boolean inFullSync) {
     return new NodeInfo(
         Optional.of(node.runId()),
-        "", // The copy has all zones in its settings.
+        "", // The dry run has all zones in its settings.
         Optional.of(node.reportedRole()),
-        List.of(), // All of them are known already.
+        List.of(), // The replicas are already known.
         node.linkDownMillis() / MILLIS_PER_SECOND,
         follows,
         Optional.of(isLinked),
         OptionalInt.of(node.priority()),
         OptionalLong.of(node.offset()),
         Optional.of(node.announced()),
-        false, // What is rehearsed is the primary's death, not its return.
+        false, // The dry run covers the master's failure, not its return.
         history,
         OptionalInt.empty(),
         "",
@@ -172,19 +170,20 @@ final class NodeActor implements Actor {
     return alive;
   }
 
-  /** How its connections end if it is not alive: the process of the primary is gone. */
+  /** How its connections fail if it is not alive. */
   Event.Cause end() {
     return end;
   }
 
-  /** What it said last, unchanged; empty when it never reported. */
+  /** Its last real INFO; empty if there was none. */
   Optional<NodeInfo> lastReport() {
     return last;
   }
 
   /**
-   * A report from when it still followed, for one that has lost its link. After a start from a file
-   * that names no history, nothing else says whose data it has. For the master, see {@link #dead}.
+   * For a disconnected replica, an INFO from when it was connected: after a restart from a file
+   * without a replication ID, nothing else shows whose data it has. For the master, see {@link
+   * #dead}.
    */
   Optional<NodeInfo> earlierReport() {
     return earlier;
@@ -247,7 +246,7 @@ final class NodeActor implements Actor {
     return true;
   }
 
-  /** The last report, with the writes that arrive until the master dies and with the promise. */
+  /** The last protocol state, plus the promise and the writes received until the master fails. */
   private Report advance(Report last, NodeInfo info) {
     long offset = offset(info).orElse(last.position().offset());
     String history =
@@ -311,7 +310,7 @@ final class NodeActor implements Actor {
 
   private long linkDownSeconds(NodeInfo info, long now) {
     if (info.linkDownSeconds() < 0) {
-      return info.linkDownSeconds(); // Never connected, and cannot be any more.
+      return info.linkDownSeconds(); // It has never connected, and now cannot.
     }
     if (info.linkUp().orElse(false)) {
       return followsTheDead(info) ? now / MILLIS_PER_SECOND : 0;

@@ -9,9 +9,8 @@ import io.sentinelha.core.engine.SupervisorView.PeerView;
 import java.util.Optional;
 
 /**
- * Another supervisor. One that answers is taken for healthy: it misses the primary as this one
- * does, and votes for whoever asks first, which in a rehearsal is the copy, unless it said that it
- * cannot vote.
+ * A simulated peer. If it is reachable, it agrees that the master is down and votes for the first
+ * candidate, unless it has reported that it cannot vote.
  */
 record PeerActor(boolean isAlive, boolean abstains) implements Actor {
 

@@ -31,17 +31,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One run of a second engine through the death of its primary. Its time begins with the death. All
- * but the primary behave as they were last seen: who answered goes on to answer, who was silent
- * stays silent.
+ * Runs a copy of the engine through the failure of a master, in simulated time that starts at the
+ * failure. All other nodes and peers behave as they were last seen.
  *
- * <p>Nothing is decided while the silence of the primary grows, so that time is jumped over: the
- * copy has no connection until shortly before the silence is due. So the work depends on how many
- * nodes there are, not on how patient the supervisor is.
+ * <p>Nothing is decided until down-after expires, so that time is skipped and the copy connects
+ * just before its end. The cost therefore depends on the number of nodes, not on down-after.
  */
 final class Rehearsal {
 
-  /** How far a rehearsal came. */
+  /** How far the failover got. */
   enum Stage {
     FOUND_DOWN,
     HELD_BACK,
@@ -53,11 +51,11 @@ final class Rehearsal {
   }
 
   /**
-   * How it ended.
+   * The result of a dry run.
    *
-   * @param candidacy the epoch in which the copy stood for election; empty when it did not
-   * @param verdicts what the choice made of the replicas, or would have, by address
-   * @param awaitedMillis for how long the copy waited for the dead one before it stood
+   * @param candidacy the epoch of the election; empty if none was started
+   * @param verdicts the selection result for each replica
+   * @param awaitedMillis how long the election waited for the failed master to return
    */
   record End(
       Stage stage,
@@ -68,10 +66,10 @@ final class Rehearsal {
 
   private record Planned(long moment, long sequence, Event event) {}
 
-  /** Everything takes this long: a question to its answer, an order to its obedience. */
+  /** The simulated latency of every request and save. */
   private static final long LATENCY_MILLIS = 1;
 
-  /** How long before the silence is due the others are connected. */
+  /** How long before down-after expires the other nodes are connected. */
   private static final long LEAD_MILLIS = 100;
 
   /** Longer than agreement and an election take among supervisors that answer at once. */
@@ -106,7 +104,7 @@ final class Rehearsal {
   private boolean ended;
   private final boolean isPaused;
 
-  /** When it is clear that nobody is elected. */
+  /** The time after which no election can succeed any more. */
   private long undecided;
 
   private long awaitedMillis;
@@ -120,7 +118,7 @@ final class Rehearsal {
     this.name = primary.name();
     this.downAfter = primary.settings().downAfterMillis();
     this.savingFails = view.savingFails();
-    // No moment is left to chance: who begins when does not change who is chosen.
+    // Randomness affects only the timing, not which replica is chosen.
     RandomGenerator noChance = () -> 0L;
     this.engine = new Engine(state(view, primary), 0, noChance, START);
     long infoPeriod = view.periods().getOrDefault(Period.INFO_PERIOD.wireName(), 10_000L);
@@ -154,8 +152,7 @@ final class Rehearsal {
         primary
             .restraint()
             .filter(r -> r.until() > liveNow)
-            .filter(
-                r -> !r.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES)); // They end with it.
+            .filter(r -> !r.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES));
     this.isPaused = restraint.isPresent();
     restraint.ifPresent(r -> perform(engine.step(START, pause(r, liveNow))));
   }
@@ -175,7 +172,7 @@ final class Rehearsal {
                 primary.name(),
                 primary.node().address(),
                 primary.configEpoch(),
-                view.currentEpoch(), // No vote in this epoch or before is taken back.
+                view.currentEpoch(), // The copy must not vote again in a past epoch.
                 withKnownZones(primary),
                 primary.replicas().stream().map(NodeView::address).toList(),
                 primary.peers().stream()
@@ -191,7 +188,7 @@ final class Rehearsal {
     return primary.settings().withZones(primary.settings().zones().withNodes(known));
   }
 
-  /** A jump in the copy's time is no pause of anybody's clock. */
+  /** Disables tilt mode, which the jump in simulated time would trigger. */
   private static Map<Period, Long> periods(SupervisorView view) {
     Map<Period, Long> periods = new EnumMap<>(Period.class);
     view.periods()
@@ -202,7 +199,7 @@ final class Rehearsal {
 
   /** Runs until the outcome is clear. */
   End run() {
-    work(START); // What is known of those that are silent.
+    work(START); // Replays the last INFO of the unreachable nodes.
     now = Math.max(START, downAfter - Math.min(LEAD_MILLIS, downAfter / 2));
     connected = true;
     List.copyOf(heldBack).forEach(this::connect);
@@ -227,14 +224,14 @@ final class Rehearsal {
     return Optional.ofNullable(engine.view().primaries().get(name)).orElseThrow();
   }
 
-  /** The epoch of the candidacy, if it came to one: the copy began above all that was voted in. */
+  /** The epoch of the election, if one was started. */
   private Optional<Epoch> candidacy() {
     return stage.compareTo(Stage.STOOD) < 0
         ? Optional.empty()
         : Optional.of(engine.view().currentEpoch());
   }
 
-  /** Lets the engine have everything that is due at one moment. */
+  /** Delivers all events that are due at this time. */
   private void work(long moment) {
     now = moment;
     perform(engine.step(now, new Event.Tick()));
@@ -264,13 +261,13 @@ final class Rehearsal {
       } else if (effect instanceof Effect.Announce announce) {
         note(announce.notice().event());
       }
-      // Closing, answering and exiting concern nobody here.
+      // Other effects do not influence the outcome.
     }
   }
 
   private void open(Effect.Open order) {
     if (order.kind() != ChannelKind.COMMAND) {
-      return; // Nobody says hello here.
+      return; // Hellos are not simulated.
     }
     Optional<Actor> actor = actorAt(order);
     if (actor.isEmpty()) {
@@ -294,7 +291,7 @@ final class Rehearsal {
         : Optional.ofNullable(nodes.get(order.address()));
   }
 
-  /** One that is silent is known by what it said when it was not. */
+  /** Gives the engine an unreachable node's last INFO, then closes the connection. */
   private void lastWords(Effect.Open order, Actor actor) {
     if (actor instanceof NodeActor node) {
       plan(0, new Event.ChannelOpened(order.link(), order.kind(), order.attempt(), ""));
@@ -315,7 +312,7 @@ final class Rehearsal {
     }
   }
 
-  /** What the engine says tells how far it came. */
+  /** Follows the failover's progress by the published events. */
   private void note(String event) {
     switch (event) {
       case "+failover-held-back" -> {
@@ -342,7 +339,7 @@ final class Rehearsal {
     }
   }
 
-  /** Without a pause, the copy is held back only until it gives the dead one up. */
+  /** Without a pause, the failover is blocked only while it waits for the master to return. */
   private void waitForTheDead() {
     Optional<Restraint> restraint = after().restraint();
     if (!isPaused && restraint.isPresent()) {

@@ -22,20 +22,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what would happen if a primary died now. The rules are not repeated here: the real engine
- * is run, in a copy that starts with what a view shows, and asked afterwards. Nothing but the
- * answer comes out of it.
+ * Forecasts what would happen if a master failed now. It duplicates no rule: it runs a copy of the
+ * real engine, initialized from a view, and has no side effects.
  */
 public final class WhatIf {
 
   private WhatIf() {}
 
   /**
-   * Finds out.
+   * Computes the forecast for one master.
    *
-   * @param view what the supervisor knows
-   * @param now the present moment of the clock that the view's moments are of
-   * @return empty when no primary of that name is watched
+   * @param now the current time on the engine's clock
+   * @return empty if no master has this name
    */
   public static Optional<Forecast> of(SupervisorView view, String name, long now) {
     return Optional.ofNullable(view.primaries().get(name))
@@ -157,7 +155,7 @@ public final class WhatIf {
     return view.tiltSince() < 0 ? 0 : Math.max(0, view.tiltSince() + period - now);
   }
 
-  /** The copy may have come to know its replicas in another order. */
+  /** The copy may have discovered the replicas in a different order. */
   private static List<Candidate> inOrderOf(
       PrimaryView primary, Map<Endpoint, Verdict> verdicts, long now) {
     return primary.replicas().stream()
@@ -176,7 +174,7 @@ public final class WhatIf {
         replica.offset());
   }
 
-  /** The copy counts ages by its own clock, which began with the imagined death. */
+  /** Replaces ages on the simulated clock by real ones. */
   private static String withTrueAges(String reason, NodeView replica, long now) {
     String down =
         replica.isDown()

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Forecasts the loss of a zone: all its nodes and supervisors become unreachable at once. Those
- * whose zone is not known survive.
+ * Forecasts the loss of a zone: all its nodes and supervisors become unreachable at once. Those in
+ * an unknown zone survive.
  */
 public final class ZoneLoss {
 
@@ -29,7 +29,7 @@ public final class ZoneLoss {
   private final String zone;
   private final long now;
 
-  /** Takes the view of one master, and the present moment of that view's clock. */
+  /** {@code now} is the current time on the engine's clock. */
   public ZoneLoss(SupervisorView view, PrimaryView primary, String zone, long now) {
     this.view = view;
     this.primary = primary;

@@ -1,9 +1,8 @@
 /**
- * What would happen if a primary died now: found out by letting a second engine, which starts with
- * what the first one knows, live through it in a time of its own.
+ * Forecasts the failure of a master or a zone by running a copy of the engine in simulated time.
  *
- * <p>As pure as the engine, and in front of it: knows the engine's public values, and no more. Used
- * by {@code command}, on whatever thread.
+ * <p>It does no I/O and uses only the engine's public API. Package {@code command} calls it from
+ * any thread.
  */
 @NullMarked
 package io.sentinelha.core.whatif;

@@ -12,8 +12,8 @@ import io.sentinelha.core.engine.model.DataNode;
 import java.util.Optional;
 
 /**
- * What becomes known after a switch, or after a restart that cost data: the nodes report, and the
- * account is handed out once more with what was lost. Goes on until the next attempt begins.
+ * Refines the loss estimate after a failover or a restart as INFO replies arrive, and emits the
+ * updated failover record. It runs until the next attempt begins.
  */
 final class Aftermath {
 
@@ -22,7 +22,7 @@ final class Aftermath {
 
   private Optional<LossCount> lossCount = Optional.empty();
 
-  /** The account of what is over, as long as it may be completed. */
+  /** The finished record, while it can still be updated. */
   private Optional<Account> ended = Optional.empty();
 
   Aftermath(Context ctx, LossNews news) {
@@ -34,7 +34,7 @@ final class Aftermath {
     return lossCount.isPresent();
   }
 
-  /** Who takes the primary's place is known; the primary is still the one watched. */
+  /** Starts an estimate once the new master is known. */
   void count(LossCount begun) {
     lossCount = Optional.of(begun);
   }
@@ -49,7 +49,7 @@ final class Aftermath {
     ended = Optional.empty();
   }
 
-  /** What was lost as far as it is known; empty without a switch. */
+  /** The current estimate; empty if none was started. */
   Optional<Loss> loss() {
     return lossCount.map(LossCount::loss);
   }

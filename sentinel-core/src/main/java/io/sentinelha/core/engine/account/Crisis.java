@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is written down about one time that a primary is not well: who finds it down since when. It
- * stands in the account of every attempt at a failover that is made meanwhile.
+ * The timeline of one outage of a master: which supervisors saw it as down, and when. It is
+ * included in the record of every failover attempt during that outage.
  */
 final class Crisis {
 
@@ -23,7 +23,7 @@ final class Crisis {
   private Cause cause = Cause.UNSEEN;
   private long lastSignOfLife = Times.NEVER;
 
-  /** Whether nothing has been noted since the last one was over. */
+  /** Whether nothing was logged since the last outage ended. */
   boolean isQuiet() {
     return moments.isEmpty();
   }
@@ -32,7 +32,7 @@ final class Crisis {
     return moments;
   }
 
-  /** Why this supervisor found the primary down; {@link Cause#UNSEEN} when it did not. */
+  /** Why this supervisor marked the master as down; {@link Cause#UNSEEN} if it did not. */
   Cause cause() {
     return cause;
   }
@@ -46,7 +46,7 @@ final class Crisis {
     lastSignOfLife = lastHeard;
   }
 
-  /** Takes a peer's word; returns whether it is another than its last one. */
+  /** Stores a peer's down report; returns whether it differs from its previous one. */
   boolean isNews(String peer, boolean down) {
     boolean before = peersSay.getOrDefault(peer, false);
     peersSay.put(peer, down);
@@ -57,7 +57,7 @@ final class Crisis {
     return moments.stream().anyMatch(m -> m.equals(new Moment(m.at(), what, subject, details)));
   }
 
-  /** Returns false when there is no room for it. */
+  /** Returns false if the timeline is full. */
   boolean note(long now, What what, String subject, String details) {
     if (moments.size() >= MOST_MOMENTS) {
       return false;

@@ -31,13 +31,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes down, for one primary, what is seen and done when it is to be failed over. Decides nothing
- * and is asked nothing by those who do.
+ * Builds the failover records of one master. No decision depends on it.
  *
- * <p>What concerns the crisis (who finds the primary down since when) is kept as long as the crisis
- * lasts and stands in the account of every attempt in it; what concerns one attempt begins anew
- * with its epoch. An account is handed out when something in it became final, again when the
- * attempt is over, and once more if later reports say more about what was lost.
+ * <p>The timeline of an outage is shared by all attempts during it; the rest starts again with each
+ * epoch. A record is emitted at each milestone, when the attempt ends, and again if later INFO
+ * replies refine the loss estimate.
  */
 public final class FailoverRecorder implements FailoverObserver {
 
@@ -49,10 +47,10 @@ public final class FailoverRecorder implements FailoverObserver {
 
   private final Crisis crisis = new Crisis();
 
-  /** When the primary last reported that it is one. */
+  /** When the master last reported the master role. */
   private long lastAsPrimary = Times.NEVER;
 
-  // The attempt.
+  // The current attempt.
   private Epoch epoch = Epoch.ZERO;
   private boolean open;
 
@@ -70,11 +68,10 @@ public final class FailoverRecorder implements FailoverObserver {
   private final VoteRoll votes = new VoteRoll();
   private List<Verdict> verdicts = List.of();
 
-  // What it cost.
+  // Data loss.
   private final Lives lives = new Lives();
   private final LossNews lossNews;
 
-  /** Until the next attempt. */
   private final Aftermath aftermath;
 
   private final RestartDataLoss restartLoss;
@@ -87,15 +84,15 @@ public final class FailoverRecorder implements FailoverObserver {
     this.restartLoss = new RestartDataLoss(ctx, primary, lossNews);
   }
 
-  // The crisis.
+  // The outage.
 
   @Override
   public void down(Cause why) {
     DataNode node = primary.node();
-    // Before the first report a link counts silence from its own beginning.
+    // Before the first INFO, lastValidReply is only the link's creation time.
     boolean wasHeard = node.info().receivedAt() != Times.NEVER;
     long lastHeard = wasHeard ? node.link.view().lastValidReply() : Times.NEVER;
-    // One that was made a replica answers all the time, but serves no writer.
+    // A demoted master still replies, but accepts no writes.
     boolean isDemoted = why == Cause.ACTS_AS_REPLICA;
     long lastServed = why == Cause.ISOLATED ? primary.writeRefusal.since() : lastHeard;
     crisis.begin(why, isDemoted ? lastAsPrimary : lastServed);
@@ -128,7 +125,7 @@ public final class FailoverRecorder implements FailoverObserver {
   @Override
   public void notAgreed() {
     if (crisis.isQuiet()) {
-      return; // It is up again, and that is already told.
+      return; // The master's recovery was already recorded.
     }
     crisis(What.NOT_AGREED, "", "too few agree that it is down");
   }
@@ -160,7 +157,7 @@ public final class FailoverRecorder implements FailoverObserver {
     }
   }
 
-  // The attempt: votes.
+  // The election.
 
   @Override
   public void stood(Epoch in, boolean byOrder) {
@@ -241,7 +238,7 @@ public final class FailoverRecorder implements FailoverObserver {
     return Math.max(Ballot.majority(primary.voters()), primary.settings.quorum());
   }
 
-  // The attempt: promotion.
+  // The promotion.
 
   @Override
   public void selected(DataNode chosen) {
@@ -314,7 +311,7 @@ public final class FailoverRecorder implements FailoverObserver {
     if (replaced.isPresent()) {
       from = Optional.of(replaced.get().address);
       aftermath.count(LossCount.beginBehind(replaced.get(), where));
-    } else if (!aftermath.isCounting()) { // What an own promotion noted first counts.
+    } else if (!aftermath.isCounting()) { // Keep the estimate of this supervisor's promotion.
       aftermath.count(countLoss(where));
     }
     to = Optional.of(where);
@@ -323,7 +320,7 @@ public final class FailoverRecorder implements FailoverObserver {
     finish(Outcome.SWITCHED, "");
   }
 
-  /** The node that this supervisor has made the primary, while replicas are still pointed at it. */
+  /** The node that this supervisor has promoted, while the replicas are being reconfigured. */
   private Optional<DataNode> announcedHere() {
     return open && primary.failover() instanceof Reconfiguring r && r.formerDemoted()
         ? Optional.of(r.promoted())
@@ -359,7 +356,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   private void begin(Epoch in) {
     if (in.equals(epoch) && (open || outcome == Outcome.ABORTED)) {
-      open = true; // Given up too early: the same attempt goes on.
+      open = true; // It was closed too early: the same attempt continues.
       outcome = Outcome.UNDER_WAY;
       reason = "";
       return;
@@ -401,7 +398,7 @@ public final class FailoverRecorder implements FailoverObserver {
     Account account = account();
     ctx.emit(new Effect.Chronicle(account));
     if (how == Outcome.ABORTED && isOwn() && !crisis.isQuiet()) {
-      crisis(What.ABORTED, "", "epoch " + epoch + ": " + why); // For the attempts that follow.
+      crisis(What.ABORTED, "", "epoch " + epoch + ": " + why); // Shown in later attempts.
     }
     if (how == Outcome.SWITCHED) {
       aftermath.ended(account);

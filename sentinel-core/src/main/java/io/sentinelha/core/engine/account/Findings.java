@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 
-/** The figures behind a finding or an order, in words. */
+/** Formats the details of timeline entries: why a master is down, and which guard was set. */
 final class Findings {
 
   private Findings() {}
@@ -44,7 +44,7 @@ final class Findings {
     };
   }
 
-  /** The guard that a promoted replica is given with the order; empty when it is off. */
+  /** The guard that is sent with a promotion; empty if it is off. */
   static String of(Guard guard) {
     return guard.isOn()
         ? "with min-replicas-to-write "

@@ -8,14 +8,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How far a primary had come by its last report in one life of its process.
+ * The replication progress of one master process, as of its last INFO.
  *
- * @param stream names its stream of writes; empty when it does not say
- * @param offset how far the stream had come
- * @param at when that was heard
- * @param askedAt a moment from before which everything is within the offset
- * @param keys in all databases; empty when it does not say
- * @param isHeld whether it took no writes any more, for a planned failover
+ * @param stream its replication ID; empty if not reported
+ * @param at when the INFO arrived
+ * @param askedAt all writes before this time are within the offset
+ * @param keys in all databases; empty if not reported
+ * @param isHeld whether its writes were paused for a planned failover
  */
 record Life(
     String runId,
@@ -38,7 +37,7 @@ record Life(
             && !(node.primary.drain() instanceof WriteDrain.Pausing));
   }
 
-  /** The same life, heard again. */
+  /** Applies a later INFO of the same process. */
   Life then(Life later) {
     boolean isDated = later.askedAt != Times.NEVER || !later.stream.equals(stream);
     return isDated
@@ -48,12 +47,12 @@ record Life(
             later.stream,
             later.offset,
             later.at,
-            askedAt, // What was there then is there now.
+            askedAt, // The earlier bound still holds.
             later.keys,
             later.isHeld);
   }
 
-  /** Whether a node holds this stream, or one that continues it. */
+  /** Whether a node has this replication ID as its current or previous one. */
   boolean isContinuedBy(DataNode node) {
     return stream
         .filter(

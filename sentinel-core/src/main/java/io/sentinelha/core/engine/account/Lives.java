@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the present primary is known to have written, in this life of its process and in the one
- * before, and until when each replica is known to have had all of it.
+ * Tracks the progress of the master's current and previous process, and when each replica last had
+ * all of its writes.
  */
 final class Lives {
 
-  /** A replica had everything that was written before this moment. */
+  /** The replica had all writes made before this time. */
   record CaughtUp(Endpoint replica, long at) {}
 
   private Optional<Endpoint> whose = Optional.empty();
@@ -29,7 +29,7 @@ final class Lives {
     return previous;
   }
 
-  /** Takes in a report; returns whether it is the first one of another life of the primary. */
+  /** Applies a node's INFO; returns whether it is the master's first after a restart. */
   boolean reported(WatchedPrimary primary, DataNode node) {
     if (node != primary.node()) {
       compare(node);
@@ -38,7 +38,7 @@ final class Lives {
     if (node.role().reported() != Role.PRIMARY
         || node.info().isLoading()
         || node.info().runId().isEmpty()) {
-      return false; // The stream is another's, or not all of it is there yet.
+      return false; // The stream is another master's, or is not fully loaded.
     }
     if (!whose.equals(Optional.of(node.address))) {
       whose = Optional.of(node.address);
@@ -87,8 +87,8 @@ final class Lives {
   }
 
   /**
-   * The life that a successor continues: the last one, unless the primary came back with other data
-   * and the successor kept to what it had before.
+   * The process whose data the new master continues: the last one, unless the master restarted with
+   * other data and the new master kept the earlier data.
    */
   Life endedFor(WatchedPrimary primary, Endpoint successor) {
     DataNode former = primary.node();

@@ -13,21 +13,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How much of the former primary's stream of writes its successor lacks. Both ends are only known
- * from reports: the fork of the streams from the successor's, the length of the former stream from
- * the last report before the end, from another replica, or from the former primary itself. Only a
- * report of one that takes no writes any more, in the same life of its process, tells the very end;
- * every other one leaves open what came behind it.
+ * Estimates how much of the former master's replication stream the new master lacks. The new
+ * master's INFO gives the fork offset. The stream's length comes from the former master's last
+ * INFO, another replica, or the former master after the failover. It is exact only if the same
+ * process reported it after it stopped accepting writes.
  *
- * @param stream names the former primary's stream; empty when it never reported one
- * @param length how far that stream is known to have come
- * @param kept up to where the successor continues it
- * @param isBack whether the former primary has reported again
- * @param life what was last heard before the end
- * @param caughtUpAt the last moment from before which the successor was known to have everything,
- *     by an earlier report than the last one
- * @param isFinal whether nothing comes behind {@code length}
- * @param endedAt when the former primary took no writes any more; -1 when that is not known
+ * @param stream the former master's replication ID; empty if it never reported one
+ * @param length the highest known offset of that stream
+ * @param kept up to which offset the new master has it
+ * @param isBack whether the former master has sent INFO again
+ * @param life the former master's last known progress
+ * @param caughtUpAt the new master had all writes before this time, by an earlier INFO
+ * @param isFinal whether {@code length} is the end of the stream
+ * @param endedAt when the former master stopped accepting writes; -1 if unknown
  */
 record LossCount(
     Endpoint former,
@@ -43,10 +41,10 @@ record LossCount(
     boolean isFinal,
     long endedAt) {
 
-  /** What a server sends its replicas from time to time: PING. No write is as short. */
+  /** The size of a replication PING. No write is this short. */
   private static final long HEARTBEAT_BYTES = 14;
 
-  /** What is known at the moment at which a successor is known. */
+  /** The first estimate, made when the new master becomes known. */
   static LossCount begin(WatchedPrimary primary, Endpoint successor, Lives lives, long now) {
     DataNode former = primary.node();
     Life life = lives.endedFor(primary, successor);
@@ -90,9 +88,9 @@ record LossCount(
   }
 
   /**
-   * What a primary lacks that came back from a restart as its own successor.
+   * The estimate for a master that restarted with less data.
    *
-   * @param kept up to where it has what it had before; empty when that cannot be compared
+   * @param kept up to which offset it has its former data; empty if unknown
    */
   static LossCount afterRestart(DataNode node, Life before, OptionalLong kept) {
     return new LossCount(
@@ -131,7 +129,7 @@ record LossCount(
     return more.back().heard(caughtUpAt, isFinal || isEnd, end);
   }
 
-  /** How far a node says that this stream goes: one that it holds, or that it went on from. */
+  /** The stream's length according to a node that has it as its current or previous stream. */
   private OptionalLong toldLength(DataNode node) {
     if (isOf(node)) {
       return OptionalLong.of(node.info().history().map(History::offset).orElse(0L));
@@ -139,11 +137,11 @@ record LossCount(
     return continuedFrom(node, stream);
   }
 
-  /** Up to where a node has a stream that its own one continues. */
+  /** Up to which offset a node has the given stream as its previous one. */
   static OptionalLong continuedFrom(DataNode node, Optional<String> stream) {
     Optional<History> history =
         node.info().history().filter(h -> stream.filter(s -> s.equals(h.previousId())).isPresent());
-    // The first byte of the new stream is the one behind the last of the old.
+    // second_repl_offset is the first byte of the new stream.
     return history.isPresent()
         ? OptionalLong.of(Math.max(0, history.get().forkedAt() - 1))
         : OptionalLong.empty();
@@ -228,7 +226,7 @@ record LossCount(
       OptionalLong nothing = OptionalLong.of(0);
       return new Loss(length, source, knownAt, kept, nothing, true, Times.NEVER, Times.NEVER);
     }
-    // A difference of nothing says nothing as long as more may have come behind.
+    // A difference of zero proves nothing while the stream may be longer.
     OptionalLong bytes = lost == 0 ? OptionalLong.empty() : OptionalLong.of(lost);
     return new Loss(length, source, knownAt, kept, bytes, isExact, missingFrom(life), endedAt);
   }

@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.model.Notices;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
-/** Tells the world what was lost last, and again whenever more is known of it. */
+/** Publishes the {@code +loss} event, and again whenever the estimate changes. */
 final class LossNews {
 
   private final Context ctx;
@@ -26,7 +26,7 @@ final class LossNews {
     return last;
   }
 
-  /** An account has come to its end, or says more. */
+  /** Called when a failover record is finished or updated. */
   void tell(Account account) {
     if (account.loss().isEmpty()) {
       return;

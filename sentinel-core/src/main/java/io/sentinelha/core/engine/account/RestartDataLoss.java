@@ -20,20 +20,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes down that the primary was restarted without data that it had, while nobody took its place.
- * It is a loss as soon as the replicas have taken the primary's data for their own; one that still
- * has more may yet be promoted.
+ * Records that the master restarted with less data and was not failed over. The data counts as lost
+ * once the replicas have synced from it; until then one of them may still be promoted.
  */
 final class RestartDataLoss {
 
-  /** By then replicas have found the primary again, if they can. */
+  /** By then the replicas have reconnected, if they can. */
   private static final long SETTLED_MILLIS = 5_000;
 
   private final Context ctx;
   private final WatchedPrimary primary;
   private final Aftermath aftermath;
 
-  /** What the primary had before; empty when it has not come back without it. */
+  /** The master's progress before a restart that is still being assessed. */
   private Optional<Life> before = Optional.empty();
 
   private long since = Times.NEVER;
@@ -44,7 +43,7 @@ final class RestartDataLoss {
     this.aftermath = new Aftermath(ctx, news);
   }
 
-  /** The primary has begun another life, and has said what it has now. */
+  /** The master has restarted and finished loading. */
   void restarted(Life ended) {
     if (before.isEmpty()) {
       before = Optional.of(ended);
@@ -53,8 +52,7 @@ final class RestartDataLoss {
   }
 
   /**
-   * Another takes its place: with what there was before, or with no more than the primary came back
-   * with.
+   * A failover replaces the master; records a loss if the new master lacks the earlier data too.
    */
   void replacedBy(Endpoint successor) {
     Optional<Life> had = before;
@@ -73,7 +71,7 @@ final class RestartDataLoss {
     }
   }
 
-  /** Whether nobody is left who has the old data, or whoever has them will not be promoted. */
+  /** Whether no replica has the old data any more, or none that has it will be promoted. */
   private boolean isSettled(Life had) {
     boolean isHeld =
         primary.replicas().stream()
@@ -84,23 +82,22 @@ final class RestartDataLoss {
     return !isHeld || (isQuiet && !isKept && Times.passed(ctx.now, since, SETTLED_MILLIS));
   }
 
-  /** Up to where the primary has again what it had; empty when nothing tells that. */
+  /** Up to which offset the master still has its former data; empty if unknown. */
   private OptionalLong kept(Life had) {
     OptionalLong continued = LossCount.continuedFrom(primary.node(), had.stream());
     return continued.isEmpty() && isEmptied(had) ? OptionalLong.of(0) : continued;
   }
 
   /**
-   * Whether it began without data. It may have taken writes since, but a server that has read its
-   * data from a log of commands, and does not know from which stream they were, has about as many
-   * keys as before.
+   * Whether the master restarted empty. It may have new keys by now, but after loading an AOF,
+   * which has no replication ID, it would have about as many as before.
    */
   private boolean isEmptied(Life had) {
     OptionalLong keys = primary.node().info().keys();
     return keys.isPresent() && keys.getAsLong() < (had.keys().orElse(0) + 1) / 2;
   }
 
-  /** Whether it has less than it had, or nothing tells that it has not. */
+  /** Whether the master has less than before, or that cannot be ruled out. */
   private boolean lacks(Life had) {
     boolean hadNothing = had.keys().equals(OptionalLong.of(0));
     OptionalLong kept = kept(had);

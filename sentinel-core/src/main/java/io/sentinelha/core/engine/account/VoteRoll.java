@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who was asked and who voted for whom in one epoch, as far as it was noticed. Bounded. */
+/** The vote requests and votes that this supervisor saw in one epoch, for up to 100 voters. */
 final class VoteRoll {
 
   private static final int MOST = 100;
@@ -29,7 +29,7 @@ final class VoteRoll {
     put(new Vote(voter, State.GIVEN, Optional.of(candidate), Times.NEVER, now));
   }
 
-  /** A voter was asked, perhaps again; until it answers it has not. */
+  /** A vote was requested, possibly again. */
   void asked(String voter, long now) {
     if (!isGiven(voter)) {
       long first = Optional.ofNullable(votes.get(voter)).map(Vote::askedAt).orElse(now);
@@ -37,10 +37,10 @@ final class VoteRoll {
     }
   }
 
-  /** A voter answered; empty when it gave no vote in this epoch. */
+  /** A voter answered; {@code candidate} is empty if it gave no vote in this epoch. */
   void heard(String voter, Optional<String> candidate, long now) {
     if (isGiven(voter)) {
-      return; // A vote is not taken back.
+      return; // A vote is final.
     }
     long asked = Optional.ofNullable(votes.get(voter)).map(Vote::askedAt).orElse(Times.NEVER);
     if (candidate.isPresent()) {
@@ -50,7 +50,6 @@ final class VoteRoll {
     }
   }
 
-  /** A voter could not be asked. */
   void notReached(String voter) {
     if (!votes.containsKey(voter)) {
       put(new Vote(voter, State.NOT_REACHED, Optional.empty(), Times.NEVER, Times.NEVER));
@@ -61,7 +60,7 @@ final class VoteRoll {
     return votes.values().stream().filter(v -> isFor(v, candidate)).count();
   }
 
-  /** Whoever has so many votes. */
+  /** The candidate with at least this many votes, if any. */
   Optional<String> winner(int needed) {
     return votes.values().stream()
         .flatMap(v -> v.candidate().stream())

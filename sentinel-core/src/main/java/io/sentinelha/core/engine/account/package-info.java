@@ -1,4 +1,7 @@
-/** The record of failovers, for people to read. No rule knows of it. */
+/**
+ * Builds the failover records that {@code sentinel explain} shows, including the estimate of lost
+ * data. No decision depends on this package.
+ */
 @NullMarked
 package io.sentinelha.core.engine.account;
 

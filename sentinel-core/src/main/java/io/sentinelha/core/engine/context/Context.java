@@ -18,12 +18,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * What the parts of one engine share: who this supervisor is, the present moment, and the effects
- * of the present step.
+ * The state that all parts of an engine share: the supervisor's identity and epoch, the current
+ * time, and the effects of the current step.
  */
 public final class Context {
 
-  /** What somebody is told whose order is in effect but not on disk. */
+  /** The error for a command that took effect but could not be saved. */
   public static final String NOT_SAVED =
       "ERR Failed to save config file. The change is in effect until a restart and saving is tried"
           + " again every second; see the log for the reason";
@@ -43,16 +43,16 @@ public final class Context {
   public Epoch currentEpoch;
   public long now;
 
-  /** The highest epoch that is known to have been begun for an election, by whomever. */
+  /** The highest epoch known to have been started for an election, by any supervisor. */
   public Epoch electionEpoch = Epoch.ZERO;
 
-  /** Who votes, if that was agreed on. */
+  /** Empty without a cluster. */
   public Optional<Electorate> electorate = Optional.empty();
 
-  /** Every address under which this supervisor has said hello. */
+  /** Every address that this supervisor has announced in a hello. */
   public final Set<Endpoint> ownAddresses = new LinkedHashSet<>();
 
-  /** Others that have said hello with this supervisor's id. */
+  /** Other supervisors that have sent a hello with this supervisor's id. */
   public final Set<Endpoint> namesakes = new LinkedHashSet<>();
 
   public boolean crashAfterElection;
@@ -73,16 +73,16 @@ public final class Context {
     this.names = new Names(loaded.addresses());
   }
 
-  /** How others are told of an address. */
+  /** The form of an address that clients and peers are given, by announce-hostnames. */
   public Endpoint spoken(Endpoint address) {
     return identity.announcesNames() ? address : names.place(address);
   }
 
   /**
-   * Whether it is clear which machine somebody speaks of. A host name that was never looked up is
-   * looked up now, and what was said will be said again.
+   * Whether a host is an address or a resolved name. Otherwise starts a lookup; the message that
+   * contained the name is periodic and will arrive again.
    *
-   * @param primary the name of the primary that it was about; empty if that is not known
+   * @param primary the name of the master concerned; empty if unknown
    */
   public boolean isClear(String host, String primary) {
     if (names.isClear(host)) {
@@ -92,14 +92,14 @@ public final class Context {
     return false;
   }
 
-  /** Has a name looked up, unless that is under way. */
+  /** Starts a lookup, unless one is pending. */
   public void lookUp(String host, String primary) {
     if (identity.resolvesNames() && names.want(host, primary)) {
       emit(new Effect.LookUp(host));
     }
   }
 
-  /** Whether somebody's vote and opinion count. */
+  /** Whether the vote and down report of the supervisor with this id count. */
   public boolean isVoter(String id) {
     return electorate.map(e -> e.counts(id)).orElse(true);
   }
@@ -133,7 +133,7 @@ public final class Context {
     out.add(new Effect.Answer(requestId, reply));
   }
 
-  /** Answers OK once the changes of this step are safe, or with an error if they could not be. */
+  /** Replies OK once this step's changes are saved, or with an error if the save fails. */
   public void answerWhenSafe(long requestId) {
     answerWhenSafe(requestId, Reply.OK);
   }
@@ -145,7 +145,7 @@ public final class Context {
         new Effect.Answer(requestId, new Reply.Refused(NOT_SAVED)));
   }
 
-  /** A primary moved, came or went: whoever keeps an index by address must make it anew. */
+  /** Invalidates the index of masters by address. */
   public void addressesChanged() {
     addressVersion++;
   }
@@ -154,10 +154,10 @@ public final class Context {
     return addressVersion;
   }
 
-  /** The effects so far, the list being handed over. */
+  /** Returns and clears the effects collected so far. */
   public List<Effect> drain() {
     if (out.isEmpty()) {
-      return List.of(); // Most steps change nothing.
+      return List.of(); // Most steps have no effects.
     }
     List<Effect> effects = out;
     out = new ArrayList<>();
@@ -180,7 +180,7 @@ public final class Context {
     return all;
   }
 
-  /** An order to run a program of an operator. */
+  /** The effect that runs an operator's script. */
   public Effect.RunScript script(String path, String... arguments) {
     List<String> words = new ArrayList<>(List.of(path));
     words.addAll(List.of(arguments));
@@ -214,7 +214,7 @@ public final class Context {
     durability.pass(archive);
   }
 
-  /** Raises the current epoch, durably. */
+  /** Raises the current epoch and schedules a save. */
   public void adopt(Epoch epoch) {
     currentEpoch = epoch;
     durability.change();

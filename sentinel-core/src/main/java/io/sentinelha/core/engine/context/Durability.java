@@ -16,24 +16,24 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Keeps what is spoken behind what is on disk. Whoever changes something durable gets the version
- * that will contain the change, and may leave words here to be said when that version is safe. The
- * engine never waits: changes that come while the disk is busy become one save.
+ * Ensures that state is on disk before it is announced. Each change gets a version, and effects can
+ * be deferred until that version is saved. The engine never blocks: changes made during a save are
+ * batched into the next one.
  */
 public final class Durability {
 
   private static final long RETRY_MILLIS = 1_000;
 
-  /** How many times as long as a save the disk rests before one that can wait. */
+  /** A low-priority save waits this many times the duration of the last save. */
   private static final long RESTS = 4;
 
   private static final long LONGEST_SAVE_MILLIS = 250;
 
   /**
-   * Words that wait for a version.
+   * Effects that wait for a version.
    *
-   * @param kept said when the version is safe
-   * @param broken said instead when the save fails; empty to go on waiting for a later save
+   * @param kept emitted when the version is saved
+   * @param broken emitted instead if the save fails; empty to wait for a later save
    */
   private record Promise(long version, List<Effect> kept, List<Effect> broken) {}
 
@@ -46,7 +46,7 @@ public final class Durability {
   private long retryAt = Times.NEVER;
   private boolean changed;
 
-  // What nobody waits for leaves the disk time for what somebody does.
+  // Low-priority saves leave the disk free for those that votes and replies wait for.
   private boolean urgent;
   private long orderedAt;
   private long saveMillis;
@@ -63,28 +63,28 @@ public final class Durability {
     return map;
   }
 
-  /** What a crash at this moment would leave. */
+  /** The state that is on disk. */
   public DurableState saved() {
     return saved;
   }
 
-  /** What a crash would leave of one primary; empty when it would leave nothing. */
+  /** One master's state on disk; empty if it was never saved. */
   public Optional<DurableState.Primary> savedPrimary(String name) {
     return Optional.ofNullable(savedByName.get(name));
   }
 
-  /** What a crash would leave, by name of the primary. Not to be changed. */
+  /** The masters' state on disk, by name. Callers must not modify the map. */
   public Map<String, DurableState.Primary> savedByName() {
     return savedByName;
   }
 
-  /** Takes back what was noted: it came from the disk itself. */
+  /** Discards the changes noted while loading, which are already on disk. */
   public void forgetChanges() {
     changed = false;
     version = 0;
   }
 
-  /** Notes a change that is saved with the next one, or when the disk has had some rest. */
+  /** Notes a low-priority change, saved with the next urgent one or when the disk is idle. */
   public void changeAtLeisure() {
     boolean before = urgent;
     change();
@@ -105,7 +105,7 @@ public final class Durability {
     return wanted <= savedVersion;
   }
 
-  /** How long the last save took, from the order to the news; at most a quarter of a second. */
+  /** How long the last save took, capped at 250 ms. */
   public long saveMillis() {
     return saveMillis;
   }
@@ -115,17 +115,17 @@ public final class Durability {
     return retryAt != Times.NEVER;
   }
 
-  /** Says these words once a version is safe; if its save fails, they wait for a later one. */
+  /** Defers effects until a version is saved; after a failed save they keep waiting. */
   public void whenSafe(long wanted, List<Effect> words) {
     promises.add(new Promise(wanted, List.copyOf(words), List.of()));
   }
 
-  /** Says one thing once a version is safe, or another if its save fails. */
+  /** Emits {@code kept} once a version is saved, or {@code broken} if the save fails. */
   public void whenSafe(long wanted, Effect kept, Effect broken) {
     promises.add(new Promise(wanted, List.of(kept), List.of(broken)));
   }
 
-  /** Everything up to this version is safe: returns what may be said now. */
+  /** All versions up to this one are saved; returns the effects that waited for them. */
   public List<Effect> onSaved(long safe, long now) {
     if (safe <= savedVersion) {
       return List.of();
@@ -143,9 +143,9 @@ public final class Durability {
     return release(p -> p.version <= safe ? p.kept : List.of());
   }
 
-  /** A save failed: returns what must be said about it, and plans another try. */
+  /** Schedules a retry and returns the effects for a failed save. */
   public List<Effect> onFailed(long failed, long now) {
-    unsaved.headMap(failed, false).clear(); // Or every try would keep a state.
+    unsaved.headMap(failed, false).clear(); // Otherwise each retry would retain a state.
     retryAt = now + RETRY_MILLIS;
     return release(p -> p.version <= failed ? p.broken : List.of());
   }
@@ -161,9 +161,7 @@ public final class Durability {
     return said;
   }
 
-  /**
-   * Adds the save of this step's changes, if there were any or an earlier save is to be retried.
-   */
+  /** Emits a save if there are changes or a retry is due. */
   public void flush(long now, Supplier<DurableState> state, List<Effect> out) {
     if (retryAt != Times.NEVER && now >= retryAt) {
       retryAt = now + RETRY_MILLIS;
@@ -203,7 +201,7 @@ public final class Durability {
     }
   }
 
-  /** When there will be something to save without news; {@link Long#MAX_VALUE} for never. */
+  /** When the next delayed save or retry is due; {@link Long#MAX_VALUE} if there is none. */
   public long next() {
     long rested = changed && unsaved.isEmpty() ? restUntil : Long.MAX_VALUE;
     return Math.min(rested, retryAt == Times.NEVER ? Long.MAX_VALUE : retryAt);

@@ -3,13 +3,12 @@ package io.sentinelha.core.engine.context;
 import io.sentinelha.core.engine.Archive;
 
 /**
- * How far this supervisor is behind with what others say. On a machine that has too much to do,
- * answers wait in its own queues while their senders seem silent; whoever counts silence leaves
- * that time out.
+ * Measures how far the event loop is behind its input. An overloaded supervisor could mistake its
+ * own lag for a node timeout, so failure detection subtracts it.
  */
 public final class EventLoopLag {
 
-  /** So often it is reported how far everything has been heard. */
+  /** How often the runtime reports its progress. */
   public static final long REPORT_MILLIS = 100;
 
   private static final long USUAL_LAG_MILLIS = 5 * REPORT_MILLIS / 2;
@@ -20,7 +19,7 @@ public final class EventLoopLag {
     until = Math.max(until, moment);
   }
 
-  /** For how long there may be news that has not been taken in; 0 when this is as it should be. */
+  /** For how long input may have been waiting; 0 if the lag is normal. */
   public long lag(long now) {
     return until == Times.NEVER || now - until <= USUAL_LAG_MILLIS ? 0 : now - until;
   }

@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Archive;
 import java.util.function.IntSupplier;
 
 /**
- * How many primaries are down at once. What is repeated for each of them would leave no time for
- * the rest when there are hundreds, so it is repeated less often then.
+ * Stretches retry intervals and timeouts when many masters are down at once, so that the work for
+ * hundreds of them does not overload the supervisor.
  */
 public final class MassFailureThrottle {
 
@@ -21,9 +21,9 @@ public final class MassFailureThrottle {
   private long renewedAt = Times.NEVER;
 
   /**
-   * Notes how many primaries there are.
+   * Updates the counts.
    *
-   * @param countDown counts those that are down; asked now and then
+   * @param countDown counts the masters that are down; called at most every 100 ms
    */
   public void look(long now, int primaries, IntSupplier countDown) {
     watched = primaries;
@@ -33,34 +33,34 @@ public final class MassFailureThrottle {
     }
   }
 
-  /** How many primaries there are at all. */
+  /** The number of monitored masters. */
   public int watched() {
     return watched;
   }
 
-  /** One more is down; the count is made anew soon. */
+  /** Counts a newly failed master until the next recount. */
   public void oneMore() {
     down++;
   }
 
-  /** A period that is to be this short unless there are many. */
+  /** Lengthens an interval in proportion to the masters that are down. */
   public long stretch(long period) {
     return Math.max(period, MILLIS_FOR_EACH * down);
   }
 
-  /** How long to wait for an answer that usually comes within this time. */
+  /** Lengthens a reply timeout in proportion to the masters that are down. */
   public long patience(long usual) {
     return Math.max(usual, PATIENCE_FOR_EACH * down);
   }
 
-  /** How long an election takes while others are held. */
+  /** The extra time that an election takes because of concurrent ones. */
   public long voteMillis() {
     return VOTE_MILLIS_FOR_EACH * Math.max(0, down - 1);
   }
 
   /**
-   * The moment at which one more connection may be given up and made anew. Hundreds that fall
-   * silent at once would otherwise all be made anew just when it is to be judged who is down.
+   * The next slot for replacing a stuck connection. Without slots, hundreds would reconnect just
+   * when failure detection needs the time.
    */
   public long nextRenewal(long now) {
     renewedAt = renewedAt == Times.NEVER ? now : Math.max(now, renewedAt + RENEWALS_APART_MILLIS);

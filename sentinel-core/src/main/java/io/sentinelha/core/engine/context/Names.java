@@ -15,30 +15,30 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Host names, and the address that each of them led to last. A node that is known by its name keeps
- * it wherever it goes; its address only tells whether somebody else speaks of the same node.
+ * Caches the last resolved address of each host name. A node that is known by name keeps that name;
+ * its address serves only to recognize the same node in INFO replies and hellos.
  */
 public final class Names {
 
-  /** Names can be made up by whoever may send hellos. */
+  /** A limit is needed because any sender of hellos can make up names. */
   private static final int MOST = 10_000;
 
   private static final Comparator<String> AS_IN_DNS = Comparator.comparing(HostName::comparable);
 
   /**
-   * A name that was spoken of before it was looked up.
+   * A pending lookup.
    *
-   * @param primary whose report or hello it came in
+   * @param primary the master whose INFO or hello contained the name
    */
   record Wanted(String name, String primary) {}
 
-  /** What a name led to; for the archive. */
+  /** A cache entry, as stored in a checkpoint. */
   record Lead(String name, String address) {}
 
   private final Map<String, String> addresses = new TreeMap<>(AS_IN_DNS);
   private final Set<Wanted> wanted = new LinkedHashSet<>();
 
-  /** Names that DNS knows no more. Their last addresses may be somebody else's by now. */
+  /** Names that no longer resolve. Their last addresses may have been reassigned. */
   private final Set<String> gone = new TreeSet<>(AS_IN_DNS);
 
   Names(Map<String, String> remembered) {
@@ -49,18 +49,18 @@ public final class Names {
     return addresses.isEmpty();
   }
 
-  /** The address of the machine in place of its name, if it was ever found. */
+  /** Replaces a host name by its last resolved address, if there is one. */
   public Endpoint place(Endpoint at) {
     String address = addresses.isEmpty() ? null : addresses.get(at.host());
     return address == null ? at : new Endpoint(address, at.port());
   }
 
-  /** Whether it is known which machine is meant. */
+  /** Whether the host is an address or a resolved name. */
   boolean isClear(String host) {
     return addresses.containsKey(host) || !HostName.isName(host);
   }
 
-  /** Notes whether a name has been found. */
+  /** Notes whether a name still resolves. */
   public void found(String name, boolean isFound) {
     if (isFound) {
       gone.remove(name);
@@ -73,34 +73,32 @@ public final class Names {
     return gone.contains(at.host());
   }
 
-  /** Whether somebody who speaks of the same place means a node. A name outranks a lost one. */
+  /**
+   * Whether an address can refer to a node. Another host name cannot if the node's name is gone.
+   */
   public boolean mayMean(Endpoint said, Endpoint node) {
     return !isGone(node) || !HostName.isName(said.host());
   }
 
-  /** Notes what a name leads to; whether that is news. */
+  /** Stores a name's address; returns whether it changed. */
   public boolean learn(String name, String address) {
     boolean hasRoom = addresses.size() < MOST || addresses.containsKey(name);
     return hasRoom && !address.equals(addresses.put(name, address));
   }
 
-  /** Whether a name must be looked up because of a primary, and was not wanted for it yet. */
+  /** Registers a lookup; returns false if it is already pending for this master. */
   boolean want(String name, String primary) {
     return wanted.size() < MOST && wanted.add(new Wanted(name, primary));
   }
 
-  /** The primaries for which a name was wanted, which it no longer is. */
+  /** Ends a lookup and returns the masters that waited for it. */
   public List<String> answered(String name) {
     List<String> primaries = new ArrayList<>();
     wanted.removeIf(w -> w.name().equals(name) && primaries.add(w.primary()));
     return primaries;
   }
 
-  /**
-   * What must be found again after a restart: DNS may not know a machine that is gone.
-   *
-   * @param nodes the addresses by which nodes are known
-   */
+  /** The entries for these nodes. They are saved, because DNS may forget a machine that is down. */
   public Map<String, String> remembered(Stream<Endpoint> nodes) {
     if (isEmpty()) {
       return Map.of();

@@ -1,22 +1,22 @@
 package io.sentinelha.core.engine.context;
 
 /**
- * Collects, during one look at something, the moment at which it must be looked at again: the
- * earliest of those named. Whoever tests a condition that time alone can change names its moment.
+ * Collects the earliest time at which the rules must be evaluated again. Every rule that tests a
+ * time-dependent condition registers its deadline here.
  */
 public final class NextDeadline {
 
   private long next = Long.MAX_VALUE;
 
-  /** Look again at this moment, or earlier. */
+  /** Requests an evaluation at this time or earlier. */
   public void at(long moment) {
     next = Math.min(next, moment);
   }
 
   /**
-   * Whether a moment has come; if not, it is put on the agenda.
+   * Whether a time has come; if not, it is registered.
    *
-   * @param moment any moment, or {@link Times#NEVER} for one that has always been
+   * @param moment {@link Times#NEVER} is always due
    */
   public boolean due(long now, long moment) {
     if (now >= moment) {
@@ -26,7 +26,7 @@ public final class NextDeadline {
     return false;
   }
 
-  /** The earliest moment named; {@link Long#MAX_VALUE} when none was. */
+  /** The earliest registered time; {@link Long#MAX_VALUE} if there is none. */
   public long next() {
     return next;
   }

@@ -5,24 +5,24 @@ import io.sentinelha.core.engine.Notice;
 import io.sentinelha.core.engine.Period;
 
 /**
- * Distrust of one's own sense of time. The engine is woken at least ten times a second; when it was
- * not for seconds, this process was stopped or starved, and what looks like the silence of others
- * may be its own deafness. For a while it then observes and votes, but starts nothing.
+ * Detects a stalled process and tracks tilt mode, as in Redis Sentinel. The engine runs at least
+ * ten times a second; after a gap of seconds its timeouts are unreliable, so for a while it
+ * observes and votes but starts nothing.
  */
 public final class Tilt {
 
   /**
-   * How long a young process may be late without being distrusted: it is loading its own code, and
-   * has not observed anything yet that could be wrong.
+   * A stall this soon after the start does not trigger tilt mode: the JVM is loading classes, and
+   * there are no observations yet that could be wrong.
    */
   private static final long STARTING_MILLIS = 10_000;
 
-  /** What the time since the last step means. */
+  /** The result of checking the time since the last step. */
   public enum Finding {
     NOTHING,
-    /** A tilt has ended: what was not judged meanwhile must be looked at. */
+    /** Tilt mode has ended, so all masters must be evaluated again. */
     ENDED,
-    /** The start took long: what seems silent since then was not listened to. */
+    /** A stall during startup, which must not count against the nodes' timeouts. */
     SLOW_START
   }
 
@@ -35,12 +35,12 @@ public final class Tilt {
     return since != Times.NEVER;
   }
 
-  /** When this tilt was last triggered; {@link Times#NEVER} when there is none. */
+  /** When tilt mode was last triggered; {@link Times#NEVER} outside tilt mode. */
   public long since() {
     return since;
   }
 
-  /** How many there have been since the process began. */
+  /** How often tilt mode was triggered since the start. */
   public long count() {
     return count;
   }

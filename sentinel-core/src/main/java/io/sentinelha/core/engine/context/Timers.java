@@ -6,22 +6,21 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Wakes parts of the engine at the moments that they asked for, in a fixed order: by moment, then
- * by the order of asking. A part has one alarm; setting it again moves it.
+ * The engine's timer queue. Each master and peer has one timer; timers fire by deadline, then in
+ * the order in which they were set.
  *
- * <p>The alarms form a heap in which every part knows its place, because nearly every event moves
- * one: an alarm that is moved leaves nothing behind.
+ * <p>Nearly every event moves a timer, so this is an indexed heap that moves entries in place.
  */
 public final class Timers {
 
-  /** Something that can be woken. */
+  /** An object that has a timer. */
   public abstract static class Schedulable {
     private long alarm = Long.MAX_VALUE;
 
-    /** Decides between alarms of one moment. */
+    /** Breaks ties between equal deadlines. */
     private long ticket = -1;
 
-    /** The place in the heap; negative while no alarm is set. */
+    /** The index in the heap; negative while no timer is set. */
     private int place = -1;
 
     private boolean isBefore(Schedulable other) {
@@ -45,14 +44,13 @@ public final class Timers {
     settle(scheduled);
   }
 
-  /** Moves an alarm to this moment unless it is set to an earlier one. */
+  /** Sets a timer unless it already has an earlier deadline. */
   public void setBy(Schedulable scheduled, long moment) {
     if (moment < scheduled.alarm) {
       set(scheduled, moment);
     }
   }
 
-  /** Forgets the alarm of something that is no longer there. */
   public void cancel(Schedulable scheduled) {
     scheduled.alarm = Long.MAX_VALUE;
     if (scheduled.place >= 0) {
@@ -61,21 +59,20 @@ public final class Timers {
   }
 
   /**
-   * Wakes everything that is due, once.
+   * Fires every due timer once.
    *
-   * @param wake looks at what is due and says when to look again
+   * @param wake handles a timer and returns its next deadline
    */
   public void run(long now, ToLongFunction<Schedulable> wake) {
     while (next() <= now) {
       Schedulable scheduled = heap.get(0);
       cancel(scheduled);
-      // A part that is not content with the present moment waits for the next millisecond, so that
-      // one look can never become an endless one.
+      // At least a millisecond later, so that this loop always ends.
       set(scheduled, Math.max(now + 1, wake.applyAsLong(scheduled)));
     }
   }
 
-  /** The next moment at which something is due; {@link Long#MAX_VALUE} for none. */
+  /** The earliest deadline; {@link Long#MAX_VALUE} if there is none. */
   public long next() {
     return heap.isEmpty() ? Long.MAX_VALUE : heap.get(0).alarm;
   }
@@ -91,7 +88,7 @@ public final class Timers {
     }
   }
 
-  /** Brings a sleeper, whose alarm may be any other than before, to where it belongs. */
+  /** Restores the heap order after a deadline was set or changed. */
   private void settle(Schedulable scheduled) {
     if (scheduled.place < 0) {
       scheduled.place = heap.size();
@@ -110,7 +107,7 @@ public final class Timers {
     heap.set(at, scheduled);
   }
 
-  /** Fills a hole from another place, which is the hole then. */
+  /** Moves an entry into the hole and returns the new hole. */
   private int moveInto(int hole, int from) {
     Schedulable moved = heap.get(from);
     moved.place = hole;
@@ -131,7 +128,7 @@ public final class Timers {
     sequence = archive.number(sequence);
   }
 
-  /** The alarm of one sleeper; where it is loaded, it is set. */
+  /** Saves or loads one timer. */
   public void pass(Archive archive, Schedulable scheduled) {
     scheduled.alarm = archive.number(scheduled.alarm);
     scheduled.ticket = archive.number(scheduled.ticket);

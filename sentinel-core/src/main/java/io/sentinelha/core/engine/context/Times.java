@@ -1,12 +1,14 @@
 package io.sentinelha.core.engine.context;
 
-/** Moments of the engine's clock: milliseconds that never fall and are never negative. */
+/**
+ * Constants and helpers for the engine's clock, which counts monotonic, non-negative milliseconds.
+ */
 public final class Times {
 
-  /** "It has not happened." Earlier than every moment. */
+  /** The time of something that has not happened; earlier than every real time. */
   public static final long NEVER = -1;
 
-  /** "When what is under way has ended": later than every moment. */
+  /** A deadline that waits for a pending reply; later than every real time. */
   public static final long ONCE_ANSWERED = Long.MAX_VALUE;
 
   private Times() {}

@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How long each {@link Period} is at present. */
+/** The current value of each {@link Period}. */
 public final class Tuning {
 
   private static final long MOST_MILLIS = 1L << 44;
@@ -23,7 +23,7 @@ public final class Tuning {
     return millis.getOrDefault(period, period.defaultMillis());
   }
 
-  /** More than some centuries are never waited for: sums with the present moment stay numbers. */
+  /** Caps the value at a few centuries, so that deadlines cannot overflow. */
   public void set(Period period, long value) {
     millis.put(period, Math.min(value, MOST_MILLIS));
   }

@@ -1,7 +1,6 @@
 /**
- * What all rules of one engine share, whatever they are about: the present moment and the effects
- * of the present step, alarms, periods, names, what is on disk, and how far time and senses can be
- * trusted.
+ * Services that all rules of an engine share: the current time and effects, timers, periods, host
+ * names, the saved state, and the detection of stalls and overload.
  */
 @NullMarked
 package io.sentinelha.core.engine.context;

@@ -9,7 +9,7 @@ import io.sentinelha.core.engine.model.SwitchoverRequest;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
-/** An election that is meant to keep the current master: the same address in a newer epoch. */
+/** Re-elects the current master: an election that confirms the same address in a newer epoch. */
 final class Affirmation {
 
   private static final long ELECTION_MILLIS = 5_000;

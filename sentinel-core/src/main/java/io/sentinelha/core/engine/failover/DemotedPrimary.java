@@ -9,14 +9,12 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 
-/** A primary that lives but says that it is a replica: whether it may get its role back. */
+/** Checks whether a master that is running but reports the replica role may get its role back. */
 final class DemotedPrimary {
 
   private DemotedPrimary() {}
 
-  /**
-   * Whether a replica is further along the primary's stream than the primary, as after a restart.
-   */
+  /** Whether an eligible replica is ahead of the master in the same stream, as after a restart. */
   static boolean isOutdone(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     return node.role().reported() == Role.REPLICA
@@ -43,7 +41,7 @@ final class DemotedPrimary {
   }
 
   /**
-   * Whether it has come back all but empty, so that replicas would lose their data by copying it.
+   * Whether the master came back almost empty, so that a full sync would erase the replicas' data.
    */
   private static boolean wouldEraseData(WatchedPrimary primary) {
     DataNode node = primary.node();
@@ -59,7 +57,7 @@ final class DemotedPrimary {
             .anyMatch(r -> r.info().keys().orElse(0) > 2 * node.info().keys().getAsLong());
   }
 
-  /** Whether two orders crossed: it was promoted, and follows a node that follows it. */
+  /** Whether two REPLICAOF commands raced: it was promoted, and is its own replica's replica. */
   private static boolean wasPromotedIntoARing(DataNode node) {
     return node.info().history().filter(h -> h.forkedAt() >= 0).isPresent()
         && node.info()
@@ -71,8 +69,8 @@ final class DemotedPrimary {
   }
 
   /**
-   * Whether it copies from a living server that is none of these: whoever had it watched named a
-   * replica, and its primary is elsewhere.
+   * Whether it replicates from a running server outside the group, as when a replica's address was
+   * configured as the master.
    */
   static boolean belongsToOthers(WatchedPrimary primary) {
     DataNode node = primary.node();
@@ -80,7 +78,7 @@ final class DemotedPrimary {
         && node.info().follows().filter(at -> !primary.has(primary.known(at))).isPresent();
   }
 
-  /** A replica of such a one would become a second primary, beside the one that takes writes. */
+  /** Whether a replica was configured as the master. A failover would then cause a split brain. */
   static boolean isNamedByMistake(Context ctx, WatchedPrimary primary) {
     return !primary.node().role().hasLed()
         && primary.configEpoch.equals(Epoch.ZERO)
@@ -89,8 +87,8 @@ final class DemotedPrimary {
   }
 
   /**
-   * Whether a node was made a replica of one that is gone, so that it still has what it had as a
-   * primary. Redis Sentinel does that to a replica that it saw as a primary before its promotion.
+   * Whether a node was made a replica of a node that is down, and so still has its data. Redis
+   * Sentinel does that to a promoted replica if it has not yet learned of the promotion.
    */
   static boolean followsNobody(WatchedPrimary primary, DataNode node) {
     return node.role().reported() == Role.REPLICA

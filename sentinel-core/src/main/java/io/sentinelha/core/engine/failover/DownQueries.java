@@ -12,15 +12,15 @@ import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
-/** Asking peers whether they too find a primary down, and, as a candidate, for their vote. */
+/** Sends SENTINEL IS-MASTER-DOWN-BY-ADDR to the peers, to collect down reports and votes. */
 public final class DownQueries {
 
   private static final long URGENT_MILLIS = 100;
 
-  /** After this long, agreement is no longer a matter of moments. */
+  /** After this time without agreement, queries slow down to the usual period. */
   private static final long URGENCY_LASTS_MILLIS = 10_000;
 
-  /** How soon a peer that asks is asked back. */
+  /** The minimum time between queries when a peer's query triggers one. */
   private static final long ASK_BACK_MILLIS = 30;
 
   private DownQueries() {}
@@ -59,12 +59,14 @@ public final class DownQueries {
           peerState.peer.isPlain ? 0 : Electorate.versionOf(ctx.electorate),
           e.forced() && peerState.peer.isOurKind && mayBeRestrained(primary, peerState));
     }
-    // What is not on disk is not spoken of.
+    // Only a saved epoch may be sent.
     long epoch = ctx.durability.saved().currentEpoch().value();
     return new Request.IsDown(primary.id, address, epoch, Optional.empty());
   }
 
-  /** Whether a voter may know of something that keeps failovers from beginning by themselves. */
+  /**
+   * Whether the voter may be blocking automatic failovers, and so must know that this is forced.
+   */
   private static boolean mayBeRestrained(WatchedPrimary primary, PeerState voter) {
     boolean mayPostpone = voter.saidDown() && !primary.settings.isLossless();
     return mayPostpone
@@ -73,8 +75,7 @@ public final class DownQueries {
   }
 
   /**
-   * Somebody asks about this primary, and does so because it finds it down. If agreement is still
-   * missing here, that is the moment to ask back, rather than at the next turn.
+   * A peer that asks has marked the master as down, so query again now if the quorum is missing.
    */
   static void askBack(Context ctx, WatchedPrimary primary) {
     boolean useful =

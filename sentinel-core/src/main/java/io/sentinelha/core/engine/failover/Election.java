@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Becoming the leader of one failover: standing, voting for oneself, counting. Nobody hears of a
- * candidacy before the candidate's own vote is on disk.
+ * The candidate's side of a leader election: starts it, votes for itself and counts the votes. The
+ * candidate's own vote is saved before any peer is asked.
  */
 public final class Election {
 
   /**
-   * A peer that is connected but does not answer for this long is not waited for. It doubles with
-   * each attempt that fails: a vote is saved before it is given, and the disks may be slow.
+   * How long to wait for a connected peer's vote. It doubles with each failed attempt, because
+   * peers save a vote before they give it and their disks may be slow.
    */
   private static final long PATIENCE_MILLIS = 1_000;
 
@@ -54,7 +54,7 @@ public final class Election {
     if (primary.failover() instanceof Electing electing) {
       advance(ctx, primary, electing, deadline);
       if (primary.isIdle()) {
-        deadline.at(ctx.now); // The next candidacy has a moment of its own.
+        deadline.at(ctx.now); // Evaluate again, to schedule the next election.
       }
     }
   }
@@ -113,11 +113,10 @@ public final class Election {
   }
 
   /**
-   * An election needs an epoch in which this supervisor has not voted for this primary. One that
-   * was begun for another election will do, be it somebody else's: votes are counted per primary,
-   * so one candidate at most has a majority. So hundreds of primaries that die together are elected
-   * for in one epoch, instead of each new epoch making the elections before it void. A forced
-   * failover never shares: it does not ask, so nothing keeps another from using the same epoch.
+   * Chooses an epoch in which this supervisor has not voted for this master. Votes are counted per
+   * master, so an epoch that was started for another master's election can be reused; otherwise
+   * hundreds of simultaneous elections would invalidate each other. A forced failover without votes
+   * always takes a new epoch, since nothing else would keep a peer from using the same one.
    */
   private static Epoch epochToStandIn(
       Context ctx, WatchedPrimary primary, boolean forced, List<Effect> words) {
@@ -145,7 +144,7 @@ public final class Election {
       Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     if (!ctx.durability.isSafe(electing.ownVote())) {
       giveUpAtDeadline(ctx, primary, electing, deadline);
-      return; // Woken again when the save is done.
+      return; // Evaluated again after the save.
     }
     if (electing.forced() && !primary.needsVotesWhenOrdered()) {
       win(ctx, primary, electing);
@@ -171,15 +170,12 @@ public final class Election {
     settle(ctx, primary, asking, deadline);
   }
 
-  /** Redis Sentinel votes in the newest epoch that it knows of only. */
+  /** Redis Sentinel votes only in the newest epoch that it knows. */
   private static boolean somebodyRefuses(WatchedPrimary primary) {
     return primary.peerStates().stream().anyMatch(o -> !o.peer.isOurKind);
   }
 
-  /**
-   * The group's epoch has moved past that of this election, so voters refuse it: the same candidacy
-   * goes on in a new epoch.
-   */
+  /** Continues the candidacy in a new epoch, because redis-sentinels reject the outdated one. */
   private static void standAgain(Context ctx, WatchedPrimary primary, Electing electing) {
     List<Effect> words = new ArrayList<>();
     Epoch epoch = epochToStandIn(ctx, primary, false, words);
@@ -221,7 +217,7 @@ public final class Election {
         + " for one candidate needed";
   }
 
-  /** How many votes may still come: those of peers that can be asked and have not answered yet. */
+  /** The number of votes that may still arrive from connected peers. */
   private static int expectedVotes(
       Context ctx, WatchedPrimary primary, Electing electing, NextDeadline deadline) {
     int doublings = Math.min(primary.candidacy.failures(), MOST_DOUBLINGS);
@@ -255,7 +251,7 @@ public final class Election {
     }
   }
 
-  /** Others vote from now on: what was counted among those before is void. */
+  /** Aborts a running election, whose votes belong to the previous member list. */
   public static void votersChanged(Context ctx, WatchedPrimary primary) {
     if (primary.failover() instanceof Electing) {
       notElected(ctx, primary, "other supervisors vote from now on");
@@ -285,29 +281,29 @@ public final class Election {
     primary.advance(electing.toSelecting(ctx.now));
   }
 
-  /** A peer told us its vote. */
+  /** Counts a peer's vote. */
   static void voteHeard(WatchedPrimary primary, String voter, String candidate, Epoch epoch) {
     if (primary.failover() instanceof Electing electing && electing.epoch().equals(epoch)) {
-      // A voter that joined since the beginning counts, and raises the majority before it does.
+      // A voter that joined during the election raises the majority before its vote counts.
       Ballot ballot = electing.ballot().among(primary.voters());
       primary.advance(electing.withBallot(ballot.with(voter, candidate)));
     }
   }
 
   /**
-   * Another candidate got this supervisor's vote in a later epoch: the own candidacy is over,
-   * unless a replica has already been told to become the primary. That cannot be taken back, and
-   * finishing is better than leaving two half-made configurations.
+   * This supervisor voted for a peer in a later epoch, so its own attempt ends, unless the
+   * promotion command was already sent. That cannot be undone, and finishing is safer than leaving
+   * two partial configurations.
    */
   static void supersededBy(Context ctx, WatchedPrimary primary, String candidate, Epoch later) {
-    // The next view change covers whatever an unfinished one has done.
+    // In a lossless group, the next view change repairs an unfinished one.
     boolean reversible =
         primary.failover() instanceof Failover.AwaitingPromotion awaiting
             ? awaiting.lead().isPresent()
             : primary.failover() instanceof Failover.Abortable;
     if (reversible) {
       if (primary.failover().switchover().isPresent()) {
-        // A server has one pause for all: ending ours would end the other's. It runs out by itself.
+        // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
         primary.endDrain();
       }
       notElected(ctx, primary, "gave way to another candidate, in epoch " + later);

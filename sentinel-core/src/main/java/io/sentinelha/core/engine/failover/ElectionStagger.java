@@ -8,9 +8,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Orders the candidates of an election. All supervisors derive the same order from the master's
+ * Staggers the candidates of an election. All supervisors derive the same order from the master's
  * name, and each waits one turn for every peer before it. A turn is long enough for that peer to
- * save its own vote and ask for the others, so that the first election is rarely split.
+ * save its own vote and request the others, so that the first election is rarely split.
  */
 final class ElectionStagger {
   /** For a peer that will probably not become a candidate now. */
@@ -40,13 +40,15 @@ final class ElectionStagger {
     return Math.min(LONGEST_TURNS_MILLIS, turns);
   }
 
-  /** A connection that is being made anew, as in a storm, does not mean that nobody is there. */
+  /**
+   * A peer whose connection is only being replaced, as under overload, may still be a candidate.
+   */
   private static boolean mayStand(PeerState peerState) {
     Link link = peerState.peer.link;
     return link.isOpen() || (!peerState.isDown() && !link.isRefused());
   }
 
-  /** A peer that has voted for this supervisor waits for it, also if that attempt has failed. */
+  /** A peer that has voted for this supervisor waits for it, even if that attempt has failed. */
   private static boolean isExpectedToStand(Context ctx, PeerState peer) {
     WatchedPrimary primary = peer.primary();
     boolean awaitsUs =

@@ -65,7 +65,7 @@ public final class Failback {
             : before.attempts();
     Epoch epoch = primary.votes.epoch().max(primary.configEpoch);
     if (!epoch.equals(before.epoch())) {
-      // An election that finds a replica waiting is a switchover: the master was up.
+      // An election while a healthy replica was waiting is a switchover: the master was up.
       return before.healthy().isEmpty()
           ? new FailbackState(List.of(), epoch, attempts, before.lastAttemptAt())
           : new FailbackState(List.of(), epoch, Math.min(attempts + 1, MOST_DOUBLINGS), ctx.now);
@@ -102,7 +102,7 @@ public final class Failback {
     return !zone.isEmpty() && zone.equals(Zones.of(node)) ? Place.ZONE : Place.ELSEWHERE;
   }
 
-  /** Whether the master is up, and failovers are neither held back nor under way. */
+  /** Whether the master is up, and failovers are neither blocked nor in progress. */
   private static boolean isSteady(Context ctx, WatchedPrimary primary) {
     boolean awaitsLeader =
         primary.candidacy.votedFor().isPresent()

@@ -10,14 +10,14 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
- * The one rule that says whether a failover may begin without an order. It holds for the own
- * candidacy and for votes, and is shown wherever somebody asks what would happen.
+ * Decides whether automatic failover of a master is blocked, for example by a pause or the
+ * cooldown. Elections, votes, status and what-if all use this one rule.
  */
 public final class FailoverInhibitors {
 
   private FailoverInhibitors() {}
 
-  /** What keeps failovers from beginning; empty most of the time. */
+  /** The reason why automatic failover is blocked; empty if it is not. */
   public static Optional<Restraint> of(Context ctx, WatchedPrimary primary) {
     long rested = primary.movedAt + primary.settings.failoverCooldownMillis();
     boolean isCooling = primary.movedAt != Times.NEVER && ctx.now < rested;
@@ -36,7 +36,7 @@ public final class FailoverInhibitors {
             .or(() -> ReplicatedWrites.postponement(ctx, primary));
   }
 
-  /** Whether a primary that is objectively down must wait; that is told once. */
+  /** Whether a failover that is due is blocked; publishes that once per outage. */
   static boolean holdBack(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     Optional<Restraint> restraint = of(ctx, primary);
     if (restraint.isPresent()) {
@@ -51,7 +51,7 @@ public final class FailoverInhibitors {
     return restraint.isPresent();
   }
 
-  /** For how long, and why. */
+  /** The remaining time and the reason, for an event payload. */
   static String words(Context ctx, Restraint restraint) {
     return " for " + (restraint.until() - ctx.now) + " ms reason=\"" + restraint.reason() + "\"";
   }

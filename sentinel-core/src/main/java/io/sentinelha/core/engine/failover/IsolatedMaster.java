@@ -64,7 +64,9 @@ public final class IsolatedMaster {
         && (primary.isDown() || canBegin(ctx, primary, healthy));
   }
 
-  /** Not asked once the master is down: the answer depends on that, so the two could oscillate. */
+  /**
+   * Not checked once the master is down: the result depends on that, so the two could oscillate.
+   */
   private static boolean canBegin(Context ctx, WatchedPrimary primary, List<DataNode> healthy) {
     return FailoverInhibitors.of(ctx, primary).isEmpty()
         && Situation.bestReplica(ctx, primary).filter(healthy::contains).isPresent();

@@ -11,26 +11,26 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Everything was down, and the primary is not back yet. It took the last writes, so whoever was
- * started before it may have less, and would make it throw the rest away. It is waited for, but not
- * for ever: its machine may be lost.
+ * Delays the failover after an outage of all nodes until the master is back. It has the latest
+ * writes, which promoting a replica that restarted sooner would discard. The wait is limited,
+ * because its machine may be lost.
  */
 final class LastPrimary {
 
-  /** From the first replica's return on; a machine needs about as long to start. */
+  /** Counted from the first replica's return; about the time that a machine needs to boot. */
   private static final long LONGEST_MILLIS = 60_000;
 
   private LastPrimary() {}
 
-  /** Until when it is waited for; empty when it is not. */
+  /** The remaining wait; empty if there is none. */
   static Optional<Restraint> awaited(Context ctx, WatchedPrimary primary) {
-    // The connection to one that runs may be closed for a moment.
+    // Disconnected replicas count too: a running one may be reconnecting.
     return isMissing(primary) && primary.replicas().stream().noneMatch(LastPrimary::sawItGo)
         ? restraint(ctx, primary)
         : Optional.empty();
   }
 
-  /** The same for one who is about to choose among the replicas that can be reached. */
+  /** The same for the leader, which counts only the replicas that it can reach. */
   static Optional<Restraint> awaitedByLeader(Context ctx, WatchedPrimary primary) {
     return isMissing(primary)
             && primary.replicas().stream().noneMatch(r -> r.link.isOpen() && sawItGo(r))
@@ -61,20 +61,18 @@ final class LastPrimary {
         : Optional.empty();
   }
 
-  /** Whether a replica was there when the primary went, and has what it can have. */
+  /** Whether a replica was running when the master failed, and so is as current as it can be. */
   private static boolean sawItGo(DataNode replica) {
-    boolean hasReported =
-        replica.info().receivedAt()
-            > replica.health().lastDownAt(); // Since it came back, if it was away.
+    boolean hasReported = replica.info().receivedAt() > replica.health().lastDownAt();
     return !replica.isDown() && hasReported && !wasStartedWithoutIt(replica);
   }
 
-  /** Whether a replica has been restarted and has not met the primary since. */
+  /** Whether a replica has restarted and has not connected to the master since. */
   private static boolean wasStartedWithoutIt(DataNode replica) {
     if (replica.role().reported() == Role.REPLICA) {
       return replica.info().wasNeverSynced();
     }
-    // One that was promoted while it ran goes on from the primary's writes.
+    // A replica that was promoted without a restart continues the master's history.
     DataNode gone = replica.primary.node();
     boolean cameBack =
         replica.health().upSince() != Times.NEVER

@@ -9,15 +9,15 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
- * A primary that refuses the supervisors' password counts as down, but may be well. Replacing it
- * would leave two: it cannot be told to follow, and its clients go on writing. So it is kept as
- * long as it answers and a replica is linked to it; a stranger at its address has none.
+ * Blocks the failover of a master that rejects the supervisors' password but still works. It could
+ * not be demoted, so a failover would cause a split brain. The block needs a connected replica,
+ * which an unrelated server at the same address would not have.
  */
 final class LockedPrimary {
 
   private LockedPrimary() {}
 
-  /** Until when it is kept if it says no more; empty when it is not. */
+  /** The block, which each new reply extends; empty if there is none. */
   static Optional<Restraint> kept(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     if (!node.link.isLockedOut() || node.link.isRefused()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the supervisor knows of one node at one moment: the input of {@link ReplicaSelection}.
+ * A snapshot of one node: the input of {@link ReplicaSelection}.
  *
  * @param isAlias its address leads to the master's process
  * @param isRecovering it restarted, and has not yet reached the offset that the master had then

@@ -17,27 +17,26 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
- * Orders of operators that no failover of a primary begins by itself for a while. Whoever knows of
- * one tells each peer of its kind, once for each connection, so that those who were away learn it
- * when they are back.
+ * Pauses and resumes automatic failover of a master. Each supervisor forwards the latest command to
+ * its Sentinel HA peers once per connection, so that those that were down learn of it.
  */
 public final class Pauses {
 
-  /** No pause is longer, whatever the clocks on the walls say. */
+  /** The limit also holds if the wall clock is wrong. */
   public static final long LONGEST_MILLIS = 86_400_000;
 
-  /** How long an operator waits at most to hear who has taken an order. */
+  /** How long the reply waits for the peers' confirmations. */
   private static final long ANSWER_MILLIS = 2_000;
 
   private Pauses() {}
 
-  /** An order came: from an operator, from a peer or from the disk. */
+  /** Applies a pause or resume from an operator, a peer or the saved state. */
   public static void take(Context ctx, WatchedPrimary primary, Event.PauseFailovers order) {
     FailoverPause before = primary.pause;
     boolean isNew = order.stamp() == 0;
     long stamp = isNew ? Math.max(before.stamp() + 1, order.wall()) : order.stamp();
     if (stamp <= before.stamp()) {
-      ctx.answer(order.requestId(), Reply.OK); // A later order counts.
+      ctx.answer(order.requestId(), Reply.OK); // A later command has priority.
       return;
     }
     boolean lifted = order.millis() <= 0;
@@ -54,7 +53,7 @@ public final class Pauses {
       tellOfEnd(ctx, primary, "resumed by an operator");
     }
     long version = primary.touchDurable();
-    answer(ctx, primary); // Whoever waits for an earlier one.
+    answer(ctx, primary); // Replies to a previous command that is still waiting.
     if (isNew) {
       primary.pauseRequest =
           Optional.of(new PauseRequest(order.requestId(), version, ctx.now + ANSWER_MILLIS));
@@ -91,7 +90,6 @@ public final class Pauses {
     return primary.resumedAt + 2 * Pace.reconnect(ctx, primary.settings.downAfterMillis(), 0);
   }
 
-  /** A peer has answered. */
   public static void answered(PeerState peerState, Event.FailoversPaused answer) {
     if (answer.accepted()) {
       peerState.pause.taken(answer.stamp());
@@ -99,7 +97,7 @@ public final class Pauses {
     }
   }
 
-  /** Ends what is over, and tells those who have yet to hear of the last order. */
+  /** Ends an expired pause, forwards the latest command and replies to the operator. */
   public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (!primary.pause.lifted() && deadline.due(ctx.now, primary.pause.until())) {
       primary.pause = primary.pause.ended();
@@ -156,7 +154,7 @@ public final class Pauses {
         && !peerState.pause.hasTaken(primary.pause.stamp());
   }
 
-  /** Tells the operator who waits how far the order has come. */
+  /** Replies to the waiting operator, if any, with the number of confirmations. */
   public static void answer(Context ctx, WatchedPrimary primary) {
     if (primary.pauseRequest.isEmpty()) {
       return;

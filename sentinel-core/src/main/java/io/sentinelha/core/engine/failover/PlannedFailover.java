@@ -18,7 +18,10 @@ import io.sentinelha.core.engine.model.WriteDrain.Pausing;
 import io.sentinelha.core.engine.model.WriteDrain.Promoting;
 import java.util.Optional;
 
-/** Takes a failover that an operator orders through the stages of its {@link WriteDrain}. */
+/**
+ * Pauses the master's writes for a forced failover or a switchover and waits for the replica to
+ * catch up, through the stages of {@link WriteDrain}.
+ */
 public final class PlannedFailover {
 
   private PlannedFailover() {}
@@ -27,7 +30,7 @@ public final class PlannedFailover {
     return PrimarySettings.writePauseMillis(primary.settings.downAfterMillis());
   }
 
-  /** A primary that is silent for so long is failed over without a pause. A fork takes less. */
+  /** A master that is silent for this long is failed over without a pause. A fork takes less. */
   private static long patienceMillis(WatchedPrimary primary) {
     return pauseMillis(primary) / 2;
   }
@@ -47,10 +50,10 @@ public final class PlannedFailover {
     return pausing.requestId() != 0 || primary.failover().switchover().isPresent();
   }
 
-  /** An operator ordered a failover, which takes place whether the primary can pause or not. */
+  /** Starts a forced failover that proceeds even if the master cannot pause writes. */
   public static void attempt(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
-    // A ping that is merely under way is no reason to do without the pause.
+    // A ping that is merely in flight is no reason to skip the pause.
     boolean hangs = node.link.silence(ctx.now) > patienceMillis(primary);
     if (primary.settings.failsOverAtOnce() || hangs || !node.link.canSend(1)) {
       Election.stand(ctx, primary, true);
@@ -60,7 +63,7 @@ public final class PlannedFailover {
     pause(ctx, primary, node, pauseMillis(primary));
   }
 
-  /** An operator ordered it, and nothing speaks against a failover. */
+  /** Starts a forced failover that is aborted unless the master can pause writes. */
   public static void begin(Context ctx, WatchedPrimary primary, long requestId) {
     DataNode node = primary.node();
     if (primary.isDown() || !node.link.canSend(1)) {
@@ -71,10 +74,7 @@ public final class PlannedFailover {
     pause(ctx, primary, node, pauseMillis(primary));
   }
 
-  /**
-   * Whether the primary takes no writes and the replica of a {@link Switchover} has all of them;
-   * the first call has the primary pause.
-   */
+  /** Whether writes are paused and the switchover's replica has them all. The first call pauses. */
   static boolean isComplete(Context ctx, WatchedPrimary primary) {
     if (primary.drain() == WriteDrain.NONE) {
       primary.beginDrain(0);
@@ -106,14 +106,14 @@ public final class PlannedFailover {
     }
   }
 
-  /** A node answered a request to pause, or to go on. */
+  /** A node replied to a request to pause or resume writes. */
   public static void answered(Context ctx, DataNode node, Optional<String> error) {
     WatchedPrimary primary = node.primary;
     if (!(primary.drain() instanceof Pausing pausing) || pausing.from() != node) {
       return;
     }
     if (error.isPresent()) {
-      end(ctx, primary, node); // One that refuses to be a replica has paused.
+      end(ctx, primary, node); // The pause may have succeeded and only the REPLICAOF check failed.
       refuse(ctx, primary, pausing.requestId(), error.get());
       return;
     }
@@ -126,7 +126,7 @@ public final class PlannedFailover {
     primary.touch();
   }
 
-  /** A node reported. What the primary says now was asked behind the pause: no write follows. */
+  /** The master's INFO was requested after the pause, so its offset is final. */
   public static void reported(DataNode node) {
     if (node.primary.drain() instanceof CatchingUp c && c.from() == node && c.goal() < 0) {
       node.info().history().ifPresent(own -> node.primary.advanceDrain(c.withGoal(own.offset())));
@@ -138,7 +138,7 @@ public final class PlannedFailover {
       long patience = pausing.requestId() == 0 ? patienceMillis(primary) : pauseMillis(primary);
       boolean late = deadline.due(ctx.now, pausing.since() + patience);
       if (late || !pausing.from().link.isOpen()) {
-        end(ctx, primary, pausing.from()); // It may have heard all the same.
+        end(ctx, primary, pausing.from()); // The pause may have taken effect anyway.
         refuse(ctx, primary, pausing.requestId(), "it does not answer");
       }
     } else if (primary.drain() instanceof CatchingUp waiting) {
@@ -159,7 +159,7 @@ public final class PlannedFailover {
     boolean isComplete =
         isPaused && waiting.goal() >= 0 && hasEverything(ctx, primary, waiting.goal());
     if (undisturbed && (isComplete || (late && !waiting.must()))) {
-      // The pause begins anew: it must last until the former primary follows.
+      // Renew the pause: it must last until the former master is demoted.
       primary.advanceDrain(waiting.toPromoting(ctx.now));
       pause(ctx, primary, waiting.from(), pauseMillis(primary));
       if (primary.failover().switchover().isEmpty()) {
@@ -190,7 +190,7 @@ public final class PlannedFailover {
         .isPresent();
   }
 
-  /** Renews the pause until the failover has come to the former primary, or to nothing. */
+  /** Renews the pause until the former master is demoted or the failover is aborted. */
   private static void hold(
       Context ctx, WatchedPrimary primary, Promoting promoting, NextDeadline deadline) {
     boolean follows = primary.failover() instanceof Reconfiguring r && r.formerDemoted();
@@ -205,8 +205,8 @@ public final class PlannedFailover {
   }
 
   /**
-   * Whether the pause of a switchover ended while this supervisor did not run, and the promotion
-   * can still be taken back. The primary may have taken writes that the replica lacks.
+   * Whether a switchover's pause expired while this supervisor was stalled, and the promotion can
+   * still be undone. The master may have accepted writes that the replica lacks.
    */
   static boolean hasLapsed(Context ctx, WatchedPrimary primary) {
     return primary.failover().switchover().isPresent()
@@ -216,7 +216,7 @@ public final class PlannedFailover {
         && ctx.now >= promoting.pausedAt() + pauseMillis(primary);
   }
 
-  /** Writes go on, whatever they were waiting for. */
+  /** Resumes writes, in any stage. */
   static void stop(Context ctx, WatchedPrimary primary) {
     if (primary.drain() instanceof Pausing pausing) {
       end(ctx, primary, pausing.from());
@@ -232,7 +232,7 @@ public final class PlannedFailover {
     pause(ctx, primary, from, 0);
   }
 
-  /** The primary is not watched any more: whoever waits is told. */
+  /** Replies to the waiting client when the master is removed. */
   public static void cancel(Context ctx, WatchedPrimary primary) {
     Switchover.failed(ctx, primary, primary.failover().switchover(), "it is not watched any more");
     if (primary.drain() instanceof Pausing pausing && pausing.requestId() != 0) {

@@ -24,12 +24,12 @@ import java.util.Optional;
 
 /**
  * The leader's side of a view change: collects promises, and picks the master among the servers
- * that {@link ViewChange} allows. The waits here only decide which of those it is, and when to give
- * up; none of them can cost a write.
+ * that {@link ViewChange} allows. The timeouts affect only which server is picked and when to
+ * abort; none can lose a write.
  */
 public final class PromiseRound {
 
-  /** With a quorum, for the other servers that seem to be up. */
+  /** How long to wait for the other reachable servers once there is a quorum. */
   private static final long STRAGGLER_MILLIS = 100;
 
   private static final long REPEAT_MILLIS = 25;
@@ -64,8 +64,7 @@ public final class PromiseRound {
     this.stage = stage;
     this.deadline = deadline;
     this.mode = ServerViews.mode(primary);
-    // An isolated master's promise would oblige its successor to copy from it, which cannot
-    // succeed.
+    // An isolated master's promise would force its successor to copy from it, which cannot succeed.
     boolean withoutMaster = stage.switchover().isEmpty() && IsolatedMaster.isConfirmed(primary);
     this.servers =
         ServerViews.servers(primary).stream()
@@ -134,7 +133,7 @@ public final class PromiseRound {
       repeat(node, new Request.Promise(stage.term()));
     } else if (node.role().reported() == Role.REPLICA) {
       repeat(node, new Request.FenceReplica(epoch, true));
-    } else { // Only a replica can be fenced; it does not matter whose.
+    } else { // Only a replica can be fenced; any master will do.
       servers.stream()
           .filter(other -> other != node)
           .findFirst()
@@ -142,7 +141,7 @@ public final class PromiseRound {
     }
   }
 
-  /** Sends a request with INFO behind it, and again until INFO shows that it is done. */
+  /** Sends a request followed by INFO, and repeats it until INFO shows its effect. */
   private void repeat(DataNode node, Request request) {
     long askedAt = node.task().askedAt();
     boolean isDue =
@@ -208,8 +207,7 @@ public final class PromiseRound {
         .sorted(
             Comparator.<DataNode, Boolean>comparing(node -> !isWanted(node))
                 .thenComparing(node -> isSwitch() && node == primary.node())
-                .thenComparing(
-                    node -> node.role().reported() != Role.PRIMARY) // It keeps its clients.
+                .thenComparing(node -> node.role().reported() != Role.PRIMARY)
                 .thenComparing(NodeReport::of, ReplicaSelection.order(context)))
         .toList();
   }

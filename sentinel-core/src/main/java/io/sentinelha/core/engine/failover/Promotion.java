@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a leader does: choose a replica and promote it. {@link Repointing} follows. */
+/**
+ * The leader's stages after the election: selects a replica and promotes it. {@link Repointing}
+ * then reconfigures the other nodes.
+ */
 public final class Promotion {
 
   private static final String LOADING = "LOADING";
@@ -89,7 +92,7 @@ public final class Promotion {
   private static void select(
       Context ctx, WatchedPrimary primary, Selecting selecting, NextDeadline deadline) {
     if (!selecting.forced() && !primary.isObjectivelyDown()) {
-      // It is back just in time.
+      // The master recovered after the election.
       abort(
           ctx,
           primary,
@@ -149,7 +152,7 @@ public final class Promotion {
     ctx.announce(Notices.node(Level.NOTICE, "+failover-state-send-slaveof-noone", primary, chosen));
   }
 
-  /** Whether a leader could do anything at this moment. */
+  /** Whether a leader could promote a replica or restore the master now. */
   static boolean isPossible(Context ctx, WatchedPrimary primary) {
     if (ServerViews.mode(primary) != Mode.NONE) {
       return ServerViews.hasQuorum(primary)
@@ -160,8 +163,8 @@ public final class Promotion {
   }
 
   /**
-   * Nobody can take the primary's place. One that lives, but was made a replica by somebody, gets
-   * its role back from the leader: two nodes that follow each other serve nobody.
+   * Aborts for lack of an eligible replica. A running master that was made a replica gets its role
+   * back, since the group would otherwise have no master.
    */
   private static void giveUp(Context ctx, WatchedPrimary primary) {
     String why = "no replica is fit to be promoted";
@@ -201,7 +204,7 @@ public final class Promotion {
     }
   }
 
-  /** The order, and right behind it the question whether it was obeyed. */
+  /** Sends the promotion command, followed by INFO to confirm it. */
   static void sendPromotion(Context ctx, WatchedPrimary primary, DataNode chosen, boolean plain) {
     PrimarySettings settings = primary.settings;
     Optional<Request.Lead> lead =
@@ -225,8 +228,8 @@ public final class Promotion {
   }
 
   /**
-   * The node refused the order: once more, without the transaction that one command may spoil. One
-   * that is reading its data, or was fenced since, would refuse that, too.
+   * Retries a rejected role change without the transaction, which one forbidden command may have
+   * aborted. A node that is loading or has a later epoch would reject that too.
    */
   public static void refused(Context ctx, WatchedPrimary primary, DataNode node, String error) {
     boolean again = !error.startsWith(LOADING) && !error.startsWith(STALE);
@@ -266,7 +269,7 @@ public final class Promotion {
     }
   }
 
-  /** It has refused both forms of the order, so waiting is of no use if there is another one. */
+  /** The replica rejected both forms of the command, so abort at once if another is eligible. */
   private static void tryAnother(Context ctx, WatchedPrimary primary, DataNode refusing) {
     refusing.refusedPromotion();
     if (Situation.bestReplica(ctx, primary)
@@ -287,8 +290,7 @@ public final class Promotion {
       if (ServerViews.mode(primary) != Mode.NONE) {
         primary.candidacy.timedOut();
       } else if (awaiting.switchover().isPresent() && awaiting.chosen().link.canSend(1)) {
-        Repointing.point(
-            ctx, primary, awaiting.chosen(), primary.node().address); // It may have obeyed.
+        Repointing.point(ctx, primary, awaiting.chosen(), primary.node().address);
       }
       abort(
           ctx,
@@ -300,7 +302,7 @@ public final class Promotion {
     }
   }
 
-  /** A chosen replica that went down, or took too long, will not be waited for. */
+  /** Whether the chosen replica went down or has timed out. */
   private static boolean isLost(
       Context ctx, WatchedPrimary primary, DataNode chosen, long since, NextDeadline deadline) {
     long timeout = Election.leaderTimeout(primary);
@@ -319,7 +321,7 @@ public final class Promotion {
     Switchover.failed(ctx, primary, switchover, why);
   }
 
-  /** Gives a switchover up whose pause has ended. */
+  /** Aborts a switchover whose pause has expired, and undoes the promotion. */
   static void takeBack(Context ctx, WatchedPrimary primary) {
     if (primary.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
       Repointing.point(ctx, primary, a.chosen(), primary.node().address);
@@ -327,7 +329,7 @@ public final class Promotion {
     abort(ctx, primary, "-failover-abort-master-timeout", "the pause of writes ended too early");
   }
 
-  /** The chosen server has sent INFO. If it has taken over, there is no way back from here. */
+  /** The chosen server has sent INFO. Once it confirms the promotion, the failover cannot abort. */
   public static void reported(Context ctx, WatchedPrimary primary, AwaitingPromotion awaiting) {
     DataNode promoted = awaiting.chosen();
     Optional<Term> led = promoted.info().report().filter(Report::leading).map(Report::promised);

@@ -22,7 +22,7 @@ import io.sentinelha.quorum.view.View;
 import java.util.List;
 import java.util.Optional;
 
-/** SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, from the checks to the reply. */
+/** Executes SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, from the checks to the reply. */
 public final class RemovalOrders {
 
   /** How long the operator waits at most for the master, and then for the peers. */
@@ -45,7 +45,7 @@ public final class RemovalOrders {
     primary.touch();
   }
 
-  /** Returns the error, if the order is refused. */
+  /** Returns the error if the command is rejected. */
   private static Optional<String> removeReplica(
       Context ctx, WatchedPrimary primary, Event.RemoveNode order) {
     Endpoint address = Endpoint.parse(order.subject()).map(primary::known).orElse(Endpoint.NOWHERE);
@@ -106,7 +106,7 @@ public final class RemovalOrders {
       return unknown("other supervisor", primary, order);
     }
     PeerState peerState = found.get();
-    // It would go on voting with the old majority while the others use a smaller one.
+    // It would keep voting with the old majority while the others use a smaller one.
     if (peerState.peer.link.isOpen() && !peerState.isDown()) {
       return Optional.of("ERR Supervisor " + peerState.peer.address + " is running: stop it first");
     }
@@ -190,7 +190,7 @@ public final class RemovalOrders {
     }
   }
 
-  /** Answers the operator who waits, if any. */
+  /** Replies to the waiting operator, if any. */
   public static void answer(Context ctx, WatchedPrimary primary, Reply reply) {
     primary.removalRequest.map(RemovalRequest::requestId).ifPresent(id -> ctx.answer(id, reply));
     primary.removalRequest = Optional.empty();

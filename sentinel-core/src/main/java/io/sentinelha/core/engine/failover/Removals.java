@@ -18,8 +18,8 @@ import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.List;
 
 /**
- * Keeps removed replicas and supervisors out of a group until they return, and sends the records of
- * that to every peer, once for each connection.
+ * Keeps removed replicas and supervisors out of a group until they return, and sends the removal
+ * records to every peer once per connection.
  */
 public final class Removals {
 
@@ -46,7 +46,6 @@ public final class Removals {
     return isNews;
   }
 
-  /** A peer has answered. */
   public static void answered(PeerState peerState, Event.RemovalsAnswered answer) {
     if (answer.accepted()) {
       peerState.removals.taken(answer.revision());

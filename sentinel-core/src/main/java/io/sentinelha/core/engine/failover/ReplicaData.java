@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How a replica's data relates to the master's: the tests behind {@link ReplicaSelection}. */
+/** Compares a replica's data with the master's, for the rules of {@link ReplicaSelection}. */
 final class ReplicaData {
 
   /** How certain it is that a replica holds the master's data, the most certain first. */
@@ -163,7 +163,7 @@ final class ReplicaData {
                 .anyMatch(o -> o.offset() <= r.offset() && o.stream().equals(r.stream())));
   }
 
-  /** Whether another replica has gone on from the history in which this one stopped. */
+  /** Whether another replica has continued the history in which this one stopped. */
   private static boolean isContinued(NodeReport r, SelectionContext c) {
     return c.replicas().stream()
         .filter(o -> !o.isDown())

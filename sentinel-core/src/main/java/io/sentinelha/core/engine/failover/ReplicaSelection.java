@@ -23,7 +23,7 @@ import java.util.function.BiPredicate;
  */
 public final class ReplicaSelection {
 
-  /** Makes a replica ineligible. */
+  /** A rule that makes a replica ineligible. */
   record Exclusion(
       String text,
       BiPredicate<NodeReport, SelectionContext> applies,
@@ -38,7 +38,7 @@ public final class ReplicaSelection {
     }
   }
 
-  /** Why a replica comes after the best one. */
+  /** Explains why a replica ranks below the best one. */
   private interface Reason {
     String of(NodeReport replica, NodeReport best, SelectionContext c);
   }
@@ -122,8 +122,8 @@ public final class ReplicaSelection {
               ZoneRules::hasWorseDataThanOtherZone));
 
   /**
-   * The table, part two: the first preference that tells two replicas apart decides. Offsets
-   * compare only within one replication history, so the certainty of the data comes before them.
+   * The table, part two: the first preference that distinguishes two replicas decides. Offsets are
+   * comparable only within one replication history, so the certainty of the data comes first.
    */
   private static final List<Preference<?>> PREFERENCES =
       List.of(
@@ -141,7 +141,7 @@ public final class ReplicaSelection {
               (r, best, c) -> data(r, c) + "; the chosen one: " + data(best, c)),
           new Preference<>(
               (r, c) -> r.refusedPromotion(), (r, best, c) -> "it has refused to be promoted"),
-          // What the operator prefers comes after this row, and so counts among current replicas.
+          // Zone and priority come after this row, so they decide only among current replicas.
           new Preference<>(
               (r, c) ->
                   c.offsetFirst() || ReplicaData.isLagging(r, c) ? -r.offset() : Long.MIN_VALUE,
@@ -230,7 +230,7 @@ public final class ReplicaSelection {
     return new Exclusion(text, applies, (r, c) -> "");
   }
 
-  /** An inference from INFO, which is not needed where a bundled server vouches for its data. */
+  /** An exclusion inferred from INFO, skipped where a bundled server vouches for its data. */
   private static Exclusion byData(
       String text,
       BiPredicate<NodeReport, SelectionContext> applies,

@@ -20,20 +20,20 @@ import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a leader does after the promotion: point the other nodes at the new primary. */
+/** The last stage of a failover: makes the other nodes replicas of the new master. */
 public final class Repointing {
 
-  /** How long all have to hear of a new primary at most before the former one cuts its clients. */
+  /** How long the peers get to learn of the new master before the former one drops its clients. */
   private static final long NEWS_MILLIS = 150;
 
-  /** Redis Sentinel does not say what it has heard, but needs no longer. */
+  /** A redis-sentinel does not confirm the new master, but needs no longer than this. */
   private static final long PLAIN_NEWS_MILLIS = 40;
 
   private Repointing() {}
 
   static void run(Context ctx, WatchedPrimary primary, Reconfiguring stage, NextDeadline deadline) {
     if (!ctx.durability.isSafe(stage.moved())) {
-      return; // Woken again when the save is done.
+      return; // Evaluated again after the save.
     }
     boolean timeIsUp =
         deadline.due(ctx.now, stage.since() + primary.settings.failoverTimeoutMillis() + 1);
@@ -46,7 +46,7 @@ public final class Repointing {
       return;
     }
     if (stage.promoted().isDown() && !timeIsUp) {
-      return; // Nobody can follow it now. If it stays away, it must be failed over in its turn.
+      return; // No node can sync from it now. If it stays down, the next failover replaces it.
     }
     if (stage.promoted().role().reported() == Role.REPLICA) {
       undone(ctx, primary, stage);
@@ -59,11 +59,11 @@ public final class Repointing {
       }
       primary.observer.saved();
       demoteFormer(ctx, primary, stage);
-      return; // The stage is entered anew and looked at again.
+      return; // The stage has changed, so it is evaluated again.
     }
     expire(ctx, primary, deadline);
     if (hasLostWrites(primary, stage)) {
-      primary.touch(); // It is failed over in its turn.
+      primary.touch(); // The new master needs a failover of its own.
     } else if (timeIsUp) {
       primary.observer.timeIsUp();
       pointTheRest(ctx, primary, stage);
@@ -79,8 +79,8 @@ public final class Repointing {
   }
 
   /**
-   * Whether the new primary was restarted and lacks what a replica has. That one will never follow,
-   * unless it is told once more, which would erase its data.
+   * Whether the new master restarted with less data than a replica has. That replica refuses to
+   * sync, and another REPLICAOF would erase its data.
    */
   private static boolean hasLostWrites(WatchedPrimary primary, Reconfiguring stage) {
     return primary.replicas().stream()
@@ -91,8 +91,8 @@ public final class Repointing {
   }
 
   /**
-   * A former primary that takes no writes can wait until all supervisors know where the new one is.
-   * Its connections are cut only once: a client that was sent back to it would stay with it.
+   * A paused former master is demoted only after all supervisors know the new one. Its clients are
+   * disconnected just once, so one that was sent back to it would stay there.
    */
   private static boolean isWorthTellingFirst(
       Context ctx, WatchedPrimary primary, Reconfiguring stage, NextDeadline deadline) {
@@ -110,10 +110,10 @@ public final class Repointing {
   }
 
   /**
-   * Somebody who had not heard of the promotion made the new primary a replica again. Nobody is
-   * pointed at it, least of all a former primary that may be the one it follows: two nodes would
-   * follow each other. The address is told, and what is wrong with it is judged as it always is.
-   * But one that was only cut off from its data's future gets its role back at once.
+   * A supervisor that missed the promotion has made the new master a replica again. The failover
+   * ends without reconfiguring any node, which could create a replication cycle, and failure
+   * detection takes over. If the node's new master is down, its data is intact and it is promoted
+   * again at once.
    */
   private static void undone(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     DataNode promoted = stage.promoted();
@@ -129,8 +129,8 @@ public final class Repointing {
   }
 
   /**
-   * The former primary is told first, if it can be told anything: each write that it still takes is
-   * lost. One that hangs finds the order in its socket when it wakes.
+   * Demotes the former master first, because every write that it still accepts is lost. If it
+   * hangs, it reads the command from its socket when it resumes.
    */
   private static void demoteFormer(Context ctx, WatchedPrimary primary, Reconfiguring stage) {
     DataNode former = primary.node();
@@ -145,7 +145,7 @@ public final class Repointing {
     primary.advance(stage.withFormerDemoted());
   }
 
-  /** A replica that made no progress for long is counted as done, so that the others go on. */
+  /** A replica that makes no progress counts as done, so that the others can proceed. */
   private static void expire(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     long timeout = ctx.tuning.of(Period.SLAVE_RECONF_TIMEOUT);
     for (DataNode replica : primary.replicas()) {
@@ -197,7 +197,7 @@ public final class Repointing {
     }
   }
 
-  /** Makes a node follow another; what it does shows in its next report. */
+  /** Sends REPLICAOF; the node's next INFO shows the result. */
   public static void point(Context ctx, WatchedPrimary primary, DataNode node, Endpoint at) {
     node.pointedAt(Optional.of(at));
     sendPointer(ctx, primary, node, at, false);
@@ -207,7 +207,7 @@ public final class Repointing {
       Context ctx, WatchedPrimary primary, DataNode node, Endpoint at, boolean plain) {
     if (ctx.names.place(at).equals(ctx.names.place(node.address))
         || primary.nodes().stream().anyMatch(to -> to.address.equals(at) && to.isAliasOf(node))) {
-      return; // One node by two names: it would follow itself.
+      return; // Two addresses of one node: it would replicate from itself.
     }
     if (node != primary.node() && primary.hasLostToAnother(node)) {
       return;
@@ -225,7 +225,7 @@ public final class Repointing {
       resume(ctx, node, at);
     }
     if (node.role().reported() == Role.PRIMARY) {
-      node.askInfoNow(ctx, primary.settings); // Its last offset is gone once it has copied.
+      node.askInfoNow(ctx, primary.settings); // Read its last offset before the sync replaces it.
     } else {
       node.wantInfo();
     }
@@ -239,7 +239,7 @@ public final class Repointing {
     return node.info().isFailingOver();
   }
 
-  /** Has a replica that already names this master connect now; REPLICAOF would do nothing. */
+  /** Makes a replica that already has this master connect now; REPLICAOF would do nothing. */
   static void resume(Context ctx, DataNode node, Endpoint master) {
     if (node.role().reported() == Role.REPLICA
         && node.info().follows().equals(Optional.of(master))
@@ -270,10 +270,10 @@ public final class Repointing {
     Switchover.ended(ctx, stage);
     primary.advance(stage.finish());
     primary.moveTo(to);
-    primary.node().confirmedAsMaster(); // It said so when it was promoted.
+    primary.node().confirmedAsMaster(); // It reported the role when it was promoted.
   }
 
-  /** A replica that is being pointed at the new primary reported. */
+  /** Advances a replica's reconfiguration by its latest INFO. */
   public static void replicaReported(
       Context ctx, WatchedPrimary primary, Reconfiguring stage, DataNode replica) {
     if (replica.task().reconfiguration() == Reconfiguration.SENT

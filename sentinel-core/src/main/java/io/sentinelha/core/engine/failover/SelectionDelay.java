@@ -9,18 +9,18 @@ import io.sentinelha.core.engine.model.Failover.Selecting;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
-/** What a leader waits for before it chooses a replica, and for how long. */
+/** Decides whether the leader should wait for better information before it selects a replica. */
 final class SelectionDelay {
 
-  /** How long a report of each replica, newer than the election, is waited for. */
+  /** How long to wait for an INFO from each replica that is newer than the election. */
   private static final long FRESH_REPORT_MILLIS = 100;
 
-  /** How long replicas on a busy machine may need for what the primary wrote before its end. */
+  /** How long a busy replica may need to apply the dead master's last writes. */
   private static final long READ_ON_MILLIS = 500;
 
   /**
-   * Where a replica is chosen by what it has on disk, others that come back may have more. Servers
-   * that died together are started again within some seconds; reading the data may take longer.
+   * If the best replica has only its data from disk, others that restart may have more. Servers
+   * that failed together restart within seconds; loading may take longer.
    */
   private static final long OTHERS_RETURN_MILLIS = 5_000;
 
@@ -28,7 +28,7 @@ final class SelectionDelay {
 
   private SelectionDelay() {}
 
-  /** Whether the replicas that are there will soon tell more. */
+  /** Whether fresher INFO replies are expected soon. */
   static boolean isWorthwhile(
       Selecting selecting, SelectionContext selection, NextDeadline deadline) {
     long now = selection.now();
@@ -40,7 +40,7 @@ final class SelectionDelay {
     return mayReadOn && selection.masterState().isGone() && someoneReadsOn(selection);
   }
 
-  /** Whether others that come back may have more than the best of those that are there. */
+  /** Whether a replica that is restarting may have more data than the best available one. */
   static boolean othersMayHaveMore(
       Context ctx,
       WatchedPrimary primary,
@@ -68,8 +68,8 @@ final class SelectionDelay {
   }
 
   /**
-   * Whether a replica takes a primary that is gone for connected: it has yet to read the last of
-   * what that wrote, and who has most of it is not known.
+   * Whether a replica still shows its link to the dead master as up. It has not read the end of the
+   * stream yet, so its offset is not final.
    */
   private static boolean someoneReadsOn(SelectionContext selection) {
     Optional<Endpoint> gone = Optional.of(selection.master().address());
@@ -78,7 +78,7 @@ final class SelectionDelay {
         .anyMatch(r -> r.info().replicationUp() && r.info().follows().equals(gone));
   }
 
-  /** Whether a replica that could be chosen has not reported since the failover began. */
+  /** Whether an eligible replica has sent no INFO since the failover began. */
   private static boolean reportsAreMissing(long since, SelectionContext selection) {
     return selection.replicas().stream()
         .filter(r -> ReplicaSelection.isEligible(r, selection))

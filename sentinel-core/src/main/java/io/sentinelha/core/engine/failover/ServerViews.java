@@ -29,7 +29,7 @@ public final class ServerViews {
 
   /** How a failover stops the old master from confirming writes. */
   public enum Mode {
-    /** It does not: the group is not lossless, or has a redis-server or Valkey. */
+    /** It does not: the group is not lossless, or includes a Redis or Valkey server. */
     NONE,
     /** By REPLICATION FENCE, because some servers are of a release without promises. */
     FENCES,
@@ -94,8 +94,8 @@ public final class ServerViews {
   }
 
   /**
-   * The group's servers: without second addresses of one server, servers of other groups, and
-   * servers that have promised an absurd epoch and so can never take part again.
+   * The group's servers, without aliases, servers of other groups, and servers that have promised
+   * an implausibly high epoch and so can never take part again.
    */
   public static List<DataNode> servers(WatchedPrimary primary) {
     List<DataNode> nodes = primary.nodes();
@@ -121,7 +121,7 @@ public final class ServerViews {
         .orElse(0L);
   }
 
-  /** Those that answer, even if they count as down, as a master that restarted empty does. */
+  /** The servers that reply, even if marked as down like a master that restarted empty. */
   static List<DataNode> reachable(WatchedPrimary primary) {
     return servers(primary).stream().filter(ServerViews::isReachable).toList();
   }
@@ -199,7 +199,7 @@ public final class ServerViews {
   }
 
   /**
-   * A node's last report as a promise. Before its first promise a server is a witness if it has a
+   * A node's last INFO as a promise. Before its first promise a server is a witness if it has a
    * rank, or if it has data and is of a release without ranks.
    */
   static Report promise(DataNode node, Term term, List<Member> known) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Captures the state of a group for {@link ReplicaSelection}. */
+/** Builds the {@link SelectionContext} of a group from the engine's state. */
 public final class Situation {
 
   private Situation() {}
@@ -44,7 +44,7 @@ public final class Situation {
     NodeReport master = NodeReport.of(primary.node());
     List<NodeReport> replicas = primary.replicas().stream().map(NodeReport::of).toList();
     boolean byRank = ServerViews.mode(primary) != ServerViews.Mode.NONE;
-    // A replica that copied what the master came back with has lost the rest, too.
+    // A replica that has synced from the restarted master has lost the same data.
     Optional<History> lost = primary.node().restartTracker.lost(primary);
     // While a master loads, its INFO has a new replication ID that says nothing about its data.
     Optional<History> beforeLoading =
@@ -80,7 +80,7 @@ public final class Situation {
         .orElse(reported);
   }
 
-  /** Whether the usual choice in a planned failover lacks writes that it will not get any more. */
+  /** Whether the usual choice in a planned failover lacks writes that it can no longer receive. */
   private static boolean wouldLoseWrites(WatchedPrimary primary, SelectionContext usual) {
     return primary.drain() != WriteDrain.NONE
         && ReplicaSelection.best(usual.replicas(), usual)

@@ -15,31 +15,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the voters of a {@link Switchover} do when its leader is lost in the middle. The pause of
- * writes ends by itself, and what the old primary takes from then on must not be thrown away.
+ * Lets the voters of a {@link Switchover} recover if its leader fails midway. The pause of writes
+ * then expires, and writes that the old master accepts afterwards must not be discarded.
  *
  * <ul>
- *   <li>No new address was heard of: the leader may have one on its disk, and would tell it when it
- *       is back. The present primary is elected anew, which makes that address outdated.
- *   <li>The new address was heard of, but the old primary was not told: a voter tells it.
+ *   <li>If no new master was announced, the leader may have saved one and would announce it after a
+ *       restart. A voter re-elects the current master, which supersedes that address.
+ *   <li>If the new master was announced but the old one was not demoted, a voter demotes it.
  * </ul>
  *
- * <p>A lossless group of bundled servers needs neither: there the old primary cannot confirm a
- * write.
+ * <p>A lossless group of bundled servers needs neither, since the old master cannot confirm writes.
  */
 public final class Standby {
 
   private static final long LOOK_MILLIS = 100;
 
-  /** A leader that works has told the old primary by then. */
+  /** A working leader has demoted the old master by then. */
   private static final long FINISH_MILLIS = 400;
 
-  /** A switchover that nothing was heard of for so long was given up. */
+  /** A switchover without a result after this time was aborted. */
   private static final long LONGEST_MILLIS = 30_000;
 
   private Standby() {}
 
-  /** This supervisor voted for the failover of a primary that it finds well. */
+  /** This supervisor voted for the failover of a master that it sees as up. */
   static void begin(WatchedPrimary primary, String leader, Epoch epoch) {
     if (ServerViews.mode(primary) == ServerViews.Mode.NONE) {
       primary.beginStandby(leader, epoch);
@@ -71,8 +70,8 @@ public final class Standby {
   }
 
   /**
-   * For the leader: whether it was held up for so long that its voters may have kept the old
-   * primary. That one is then left alone until a majority has taken the new address.
+   * Whether the leader was stalled for so long that its voters may have re-elected the old master.
+   * It then demotes that master only after a majority has adopted the new address.
    */
   static boolean mayHaveUndone(Context ctx, WatchedPrimary primary, Failover.Reconfiguring stage) {
     boolean isInTime =
@@ -88,7 +87,9 @@ public final class Standby {
     return 1 + knowing < Ballot.majority(primary.voters());
   }
 
-  /** Before the pause is over; the voters notice one after the other, so that one stands. */
+  /**
+   * Triggers before the pause expires, staggered by id so that only one voter starts an election.
+   */
   private static boolean isLeaderLost(Context ctx, WatchedPrimary primary, SwitchoverVote vote) {
     long before =
         primary.peerStates().stream()
@@ -110,7 +111,7 @@ public final class Standby {
   private static void undo(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     if (!node.hasInfoSince(ctx.now, LOOK_MILLIS)) {
-      node.wantInfo(); // The leader may have come further than it could tell.
+      node.wantInfo(); // The leader may have got further than it announced.
     } else if (node.role().reported() == Role.PRIMARY && ctx.mayLead()) {
       Affirmation.stand(ctx, primary);
     }

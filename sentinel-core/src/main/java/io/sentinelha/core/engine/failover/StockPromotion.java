@@ -10,12 +10,12 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
 import java.util.Optional;
 
-/** The leader's selection stage for servers without the lossless protocol: Redis and Valkey. */
+/** The leader's replica selection for Redis and Valkey, which lack the lossless protocol. */
 final class StockPromotion {
 
   private StockPromotion() {}
 
-  /** Promotes the best replica, waits for better reports, or ends the attempt. */
+  /** Promotes the best replica, waits for fresher INFO, or aborts the attempt. */
   static void select(
       Context ctx, WatchedPrimary primary, Selecting selecting, NextDeadline deadline) {
     boolean mayRestore =
@@ -65,7 +65,7 @@ final class StockPromotion {
                 .isPresent());
   }
 
-  /** What lossless can do without promises: it protects the writes that clients WAIT for. */
+  /** Why the promotion may lose writes that clients confirmed with WAIT, in a lossless group. */
   private static Optional<String> risk(WatchedPrimary primary, DataNode best) {
     if (!primary.settings.isLossless()) {
       return Optional.empty();

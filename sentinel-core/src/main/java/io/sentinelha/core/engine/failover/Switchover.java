@@ -18,9 +18,9 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
- * A failover of a healthy primary. Its leader is elected like any other, so that no two can take
- * place at once; then writes pause, the replica gets all of them, and it is promoted. Until that
- * order is given, whatever goes wrong ends with the old primary taking writes again.
+ * A planned failover of a healthy master. Its leader is elected as usual, so that two cannot run at
+ * once; then writes pause, the replica catches up and is promoted. Any failure before the promotion
+ * resumes writes on the old master.
  */
 public final class Switchover {
 
@@ -29,7 +29,7 @@ public final class Switchover {
 
   private Switchover() {}
 
-  /** An operator wants one; nothing else is going on. */
+  /** Starts a switchover for an operator. No failover may be in progress. */
   public static void begin(Context ctx, WatchedPrimary primary, Event.Switchover order) {
     Optional<Endpoint> to = order.to().map(primary::known);
     Optional<String> objection = objection(ctx, primary, to);
@@ -41,7 +41,7 @@ public final class Switchover {
     begin(ctx, primary, order.requestId(), to, order.timeoutMillis(), wanted);
   }
 
-  /** The primary itself wants one, because it is about to stop; nothing else is going on. */
+  /** Starts a switchover for a master that is shutting down. No failover may be in progress. */
   public static void relieve(Context ctx, WatchedPrimary primary) {
     Optional<String> objection =
         primary.pause.isActive(ctx.now)
@@ -51,12 +51,12 @@ public final class Switchover {
       aborted(ctx, primary, objection.get());
       return;
     }
-    primary.node().hello.want(); // It asks the next one unless it hears of this one.
+    primary.node().hello.want(); // Without a hello, the master asks the next supervisor.
     begin(
         ctx, primary, 0, Optional.empty(), UNATTENDED_MILLIS, " reason=\"the master is stopping\"");
   }
 
-  /** A {@link Failback} is due; nothing else is going on, and there is no objection. */
+  /** Starts the switchover of a {@link Failback}, which has already checked the target. */
   static void failBack(Context ctx, WatchedPrimary primary, DataNode to) {
     String words = " to " + Notices.words(ctx.spoken(to.address)) + " reason=\"failback\"";
     begin(ctx, primary, 0, Optional.of(to.address), UNATTENDED_MILLIS, words);
@@ -109,7 +109,7 @@ public final class Switchover {
     return primary.isDown() || !primary.node().link.canSend(1);
   }
 
-  /** The replica that is to be promoted; the best one unless one was asked for. */
+  /** The replica to promote: the requested one, or else the best. */
   static Optional<DataNode> target(Context ctx, WatchedPrimary primary) {
     SelectionContext selection = Situation.of(ctx, primary);
     Optional<Endpoint> to = primary.failover().switchover().flatMap(SwitchoverRequest::to);
@@ -119,7 +119,7 @@ public final class Switchover {
             .filter(r -> ReplicaSelection.isEligible(NodeReport.of(r), selection));
   }
 
-  /** Tells whoever waits, and sees to it that writes go on in time. */
+  /** Replies to the waiting client, and aborts at the deadline so that writes resume. */
   public static void run(Context ctx, WatchedPrimary primary, NextDeadline deadline) {
     if (primary.failover().switchover().isEmpty()) {
       return;
@@ -143,7 +143,7 @@ public final class Switchover {
     }
   }
 
-  /** It took place. With few replicas that may come before whoever waits was told. */
+  /** Replies to the client if that is still due: with few replicas, the failover ends first. */
   static void ended(Context ctx, Reconfiguring stage) {
     long requestId = stage.switchover().map(SwitchoverRequest::requestId).orElse(0L);
     if (requestId != 0) {
@@ -163,7 +163,7 @@ public final class Switchover {
     if (ended.isPresent() && !Affirmation.isMeant(primary, ended)) {
       long requestId = ended.get().requestId();
       PlannedFailover.stop(ctx, primary);
-      primary.candidacy.crisisOver(); // If the primary dies now, nothing keeps this one waiting.
+      primary.candidacy.crisisOver(); // No backoff if the master fails now.
       if (requestId != 0) {
         String since =
             isOutOfReach(primary) ? "the master does not answer" : "writes go on as before";

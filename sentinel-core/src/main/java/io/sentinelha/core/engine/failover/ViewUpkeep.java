@@ -20,12 +20,12 @@ import java.util.Optional;
 
 /**
  * Keeps a lossless group writable between failovers: starts a view change when the master leads no
- * term, reattaches servers, and adds replicas to the replica set. The servers refuse what comes too
- * late, so the waits here only avoid duplicate work.
+ * term, reattaches servers, and adds replicas to the replica set. The servers reject stale
+ * commands, so the delays here only avoid duplicate work.
  */
 public final class ViewUpkeep {
 
-  /** How long a wrong state may be the work of a leader that is about to correct it. */
+  /** How long a wrong state is left alone, since a leader may be about to correct it. */
   private static final long GRACE_MILLIS = 200;
 
   private static final long FRESH_MILLIS = 100;
@@ -107,12 +107,12 @@ public final class ViewUpkeep {
       if (master.hasInfoSince(ctx.now, FRESH_MILLIS)) {
         Affirmation.stand(ctx, primary);
       } else {
-        master.wantInfo(); // A leader may have finished since its last report.
+        master.wantInfo(); // A leader may have finished since the last INFO.
       }
     }
   }
 
-  /** Points a server at the master, which is known to lead the latest term. */
+  /** Makes a server a replica of the master, which is known to lead the latest term. */
   private static void reattach(Context ctx, DataNode node, NextDeadline deadline) {
     WatchedPrimary primary = node.primary;
     boolean isReplica = node.role().reported() == Role.REPLICA;
@@ -142,7 +142,7 @@ public final class ViewUpkeep {
     }
   }
 
-  /** Has the master add a server that has caught up, or note its new address. */
+  /** Asks the master to add a server that has caught up, or to update its address. */
   private static void admit(Context ctx, DataNode node, View led) {
     DataNode master = node.primary.node();
     List<Member> members = led.newestSet().members();

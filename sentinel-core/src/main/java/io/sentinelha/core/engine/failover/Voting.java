@@ -17,12 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Answers peers that ask whether a primary is down and who should lead its failover. A vote is on
- * disk before the answer that contains it leaves; when it cannot be saved, the answer contains
- * none.
+ * The voter's side of an election: answers SENTINEL IS-MASTER-DOWN-BY-ADDR, and processes the
+ * peers' answers to it. A vote is saved before it is sent; if the save fails, the answer has no
+ * vote.
  *
- * @see "Redis Sentinel's rules: sentinelVoteLeader; unlike there, epochs that cannot be are
- *     ignored"
+ * @see "Redis Sentinel's sentinelVoteLeader, which does not ignore implausible epochs"
  */
 public final class Voting {
 
@@ -57,7 +56,7 @@ public final class Voting {
     primary.touch();
   }
 
-  /** Somebody finds a primary down that answers here: what it says of itself may be the reason. */
+  /** A peer sees the master as down though it answers here; its INFO may show why. */
   private void lookAgain(WatchedPrimary primary) {
     if (!primary.node().hasInfoSince(ctx.now, REPORT_RECENT_MILLIS)) {
       primary.node().wantInfo();
@@ -87,7 +86,7 @@ public final class Voting {
     if (asked.isAfter(ctx.electionEpoch)) {
       ctx.electionEpoch = asked;
     }
-    // Among ourselves, an election is not void because another primary's has begun a newer epoch.
+    // Between Sentinel HA peers, another master's newer epoch does not invalidate this election.
     boolean isOurs = primary.peerState(candidate).map(o -> o.peer.isOurKind).orElse(false);
     boolean counts = isOurs && asked.isAfter(primary.configEpoch);
     Votes after =
@@ -126,11 +125,11 @@ public final class Voting {
         new Effect.Answer(requestId, new Reply.DownState(down, NOBODY, savedEpoch)));
   }
 
-  /** A peer answered our own question. */
+  /** Processes a peer's answer to this supervisor's query. */
   public void answered(Peer peer, Event.IsDownAnswered answer) {
     Optional<PeerState> found = peer.stateOf(answer.primaryId());
     if (found.isEmpty()) {
-      return; // We stopped watching that primary meanwhile.
+      return; // The master was removed meanwhile.
     }
     PeerState peerState = found.get();
     WatchedPrimary primary = peerState.primary();

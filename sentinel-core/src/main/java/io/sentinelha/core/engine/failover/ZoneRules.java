@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.ZoneSettings.Policy;
 
-/** The conditions behind the rows of {@link ReplicaSelection} that carry out zone-policy. */
+/** The conditions with which {@link ReplicaSelection} applies zone-policy. */
 final class ZoneRules {
 
   private ZoneRules() {}

@@ -1,6 +1,6 @@
 /**
- * The rules of a failover: asking and voting, standing for election, choosing a replica, promoting
- * it, pointing the others at it.
+ * The failover rules: down queries, leader election, replica selection, promotion and
+ * reconfiguration, as well as switchovers, pauses and the view changes of lossless groups.
  */
 @NullMarked
 package io.sentinelha.core.engine.failover;

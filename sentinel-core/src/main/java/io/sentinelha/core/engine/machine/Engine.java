@@ -38,8 +38,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The state machine of one supervisor. Owned by one thread, which feeds it events with the time at
- * which they happened and carries out the effects in order. Nothing else changes it.
+ * The state machine of one supervisor. A single thread feeds it timestamped events and carries out
+ * the returned effects in order.
  *
  * <pre>
  * event ──→ state ──→ what is due now ──→ what must be saved ──→ effects
@@ -47,10 +47,10 @@ import java.util.random.RandomGenerator;
  */
 public final class Engine {
 
-  /** The engine must be called at least this often, or it takes itself for stopped. */
+  /** The longest time between steps; a much longer gap triggers tilt mode. */
   private static final long HEARTBEAT_MILLIS = 100;
 
-  /** How long a first hello waits until the answers to it can be heard. */
+  /** How long the first hello waits for the subscription, on which the peers' hellos arrive. */
   private static final long SUBSCRIBING_MILLIS = 500;
 
   private final Context ctx;
@@ -63,10 +63,11 @@ public final class Engine {
   private final ViewBuilder views;
 
   /**
-   * @param loaded what was found on disk
+   * Creates an engine from the saved state.
+   *
    * @param listenPort the port announced to peers unless another one is configured
-   * @param random draws the moments of candidacies; the only chance in here
-   * @param now the present moment of the caller's monotonic clock, in milliseconds; not negative
+   * @param random the engine's only source of randomness, for backoff jitter and term nonces
+   * @param now the caller's monotonic clock, in milliseconds; not negative
    */
   public Engine(DurableState loaded, int listenPort, RandomGenerator random, long now) {
     this.ctx = new Context(loaded, listenPort, random);
@@ -79,14 +80,14 @@ public final class Engine {
     this.rounds = new Rounds(ctx, directory);
     this.views = new ViewBuilder(ctx, directory);
     loaded.primaries().forEach(directory::add);
-    ctx.durability.forgetChanges(); // All of this was loaded, so it is saved already.
+    ctx.durability.forgetChanges(); // Loading is not a change.
   }
 
   /**
-   * Takes one event in.
+   * Processes one event.
    *
-   * @param now never less than at the call before
-   * @return what to do, in this order
+   * @param now never less than in the previous call
+   * @return the effects to carry out, in order
    */
   public List<Effect> step(long now, Event event) {
     ctx.now = Math.max(ctx.now, now);
@@ -102,7 +103,7 @@ public final class Engine {
     return ctx.drain();
   }
 
-  /** Notes everything that later steps depend on. Not to be called within a step. */
+  /** Writes a checkpoint of all state that later steps depend on. Call it between steps. */
   public void save(Archive archive) {
     archive.value(String.class, ctx.myId);
     archive.small(ctx.listenPort);
@@ -111,8 +112,7 @@ public final class Engine {
   }
 
   /**
-   * An engine that goes on where the one that was saved stood: the same events, times and draws
-   * give the same effects.
+   * Restores a checkpoint: the same events, times and random numbers then give the same effects.
    */
   public static Engine load(Archive archive, RandomGenerator random) {
     String myId = archive.value(String.class, "");
@@ -131,20 +131,17 @@ public final class Engine {
     return Math.max(ctx.now, Math.min(soonest, ctx.now + HEARTBEAT_MILLIS));
   }
 
-  /** The highest epoch that this supervisor knows of: it has voted in none that is later. */
+  /** The current epoch; this supervisor has not voted in a later one. */
   public Epoch epoch() {
     return ctx.currentEpoch;
   }
 
-  /** What may be shown of the present state. Cheap when little changed since the last call. */
+  /** A snapshot of the state. Cheap if little has changed since the last call. */
   public SupervisorView view() {
     return views.build();
   }
 
-  /**
-   * What a choice among a primary's replicas would make of each of them at this moment; empty when
-   * the primary is not watched.
-   */
+  /** Runs replica selection now, without acting on it; empty if the master is unknown. */
   public List<Account.Verdict> judgeReplicas(String primaryName) {
     return directory
         .primary(primaryName)
@@ -162,10 +159,9 @@ public final class Engine {
         ctx.names.remembered(directory.addresses()));
   }
 
-  /** The one place that asks what an event is. */
   private void dispatch(Event event) {
     if (event instanceof Event.Tick) {
-      return; // Time is all it brought.
+      return;
     }
     if (event instanceof Event.Heard e) {
       ctx.loopLag.heard(e.until());
@@ -298,7 +294,7 @@ public final class Engine {
     return true;
   }
 
-  // News of links. What concerns an earlier connection, or a node that was forgotten, is dropped.
+  // Link events. Those of an earlier connection or a removed node are dropped.
 
   private void onOpened(Event.ChannelOpened e) {
     Optional<DataNode> found = node(e.link(), e.kind(), e.attempt());
@@ -309,7 +305,7 @@ public final class Engine {
         node.connectionRenewed();
         node.hello.by(ctx.now + SUBSCRIBING_MILLIS);
       } else {
-        node.hello.want(); // Who says hello last hears the answers of all others.
+        node.hello.want(); // The peers reply to a new sender's hello at once.
       }
       node.primary.touch();
       return;
@@ -373,15 +369,15 @@ public final class Engine {
   }
 
   /**
-   * Most signs of life say what was known already, and come so often that looking at everything for
-   * each of them would be most of the work. What is due later stays due at its moment.
+   * Most ping replies change nothing, and evaluating the rules for each would be most of the work.
+   * Timers that are already set still fire.
    */
   private static void lifeSign(WatchedPrimary primary, boolean wasDown, Link link) {
     boolean matters =
         wasDown
             || primary.isDown()
             || !primary.isIdle()
-            || link.isCrowded(); // Something may have waited for room.
+            || link.isCrowded(); // A request may be waiting to be sent.
     if (matters) {
       primary.touch();
     } else {
@@ -389,7 +385,7 @@ public final class Engine {
     }
   }
 
-  /** A node that is down because it runs a script is helped once. */
+  /** Sends SCRIPT KILL once to a node that is down because a script blocks it. */
   private void killScript(DataNode node) {
     if (node.isDown() && !node.health().scriptKillSent() && node.link.canSend(1)) {
       node.scriptKillSent();
@@ -466,7 +462,7 @@ public final class Engine {
     return directory.nodes().behind(link).filter(n -> n.link.isPresent(kind, attempt));
   }
 
-  /** The node that answered on its present command connection. */
+  /** Counts a reply and returns its node; empty if it came on an earlier connection. */
   private Optional<DataNode> present(LinkId link, long attempt) {
     Optional<DataNode> node = node(link, ChannelKind.COMMAND, attempt);
     node.ifPresent(n -> n.link.answered());

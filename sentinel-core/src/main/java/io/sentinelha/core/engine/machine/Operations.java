@@ -32,7 +32,10 @@ import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import java.util.Optional;
 
-/** Carries out what operators order. A change is reported as done once it is durable. */
+/**
+ * Executes operator commands such as SENTINEL MONITOR, SET and FAILOVER, and applies DNS and
+ * membership changes. A command is acknowledged once its change is saved.
+ */
 final class Operations {
 
   private static final String NO_SUCH_PRIMARY = "ERR No such master with that name";
@@ -80,7 +83,7 @@ final class Operations {
     directory.primaries().forEach(primary -> announceMonitored(ctx, primary));
   }
 
-  /** The watch begins now: time that passed while the process came up is nobody's silence. */
+  /** Restarts all down-after timers, so that startup time does not count against the nodes. */
   void beginWatch() {
     for (WatchedPrimary primary : directory.primaries()) {
       primary.nodes().forEach(node -> node.link.giveCredit(ctx.now));
@@ -118,7 +121,7 @@ final class Operations {
         SettingOptions.Applied applied = SettingOptions.apply(before, order.options(), i);
         primary.settings = applied.settings();
         primary.touchDurable();
-        // A connection keeps the login and the names of commands that it began with.
+        // Credentials and command names are fixed when a connection opens.
         if (applied.changesAuth()
             || !before.renamedCommands().equals(primary.settings.renamedCommands())) {
           primary.nodes().forEach(node -> node.link.closeAll(ctx));
@@ -165,9 +168,7 @@ final class Operations {
     }
   }
 
-  /**
-   * @param lossless whether it takes place only if no write is lost by it
-   */
+  /** With {@code lossless}, the failover is aborted if it would lose a write. */
   void forceFailover(long requestId, String name, boolean lossless) {
     Optional<WatchedPrimary> found = findIdle(requestId, name);
     if (found.isEmpty()) {
@@ -193,7 +194,7 @@ final class Operations {
         .ifPresent(primary -> Switchover.begin(ctx, primary, order));
   }
 
-  /** A primary wants to stop, and asks a supervisor to have another one take its place first. */
+  /** Starts a switchover that a master requested because it is shutting down. */
   void relieve(DataNode node, Farewell farewell) {
     WatchedPrimary primary = node.primary;
     boolean isMeant =
@@ -222,7 +223,7 @@ final class Operations {
     find(told.requestId(), told.name()).ifPresent(primary -> Removals.merge(ctx, primary, told));
   }
 
-  /** One that could be failed over now; if there is none, whoever asks is told why. */
+  /** Finds a master that can be failed over now, or replies with an error. */
   private Optional<WatchedPrimary> findIdle(long requestId, String name) {
     Optional<WatchedPrimary> found = find(requestId, name);
     if (found.isPresent() && !ctx.mayLead()) {
@@ -263,7 +264,7 @@ final class Operations {
     ctx.answerWhenSafe(order.requestId());
   }
 
-  /** Whoever spoke of the name is asked again, and can be understood now. */
+  /** Stores a lookup result, and polls the masters whose INFO or hellos contained the name. */
   void lookedUp(Event.LookedUp news) {
     Optional<String> address = news.address();
     ctx.names.found(news.name(), address.isPresent());
@@ -281,7 +282,7 @@ final class Operations {
     }
   }
 
-  /** Clients that were told the address of a primary must hear of its new one. */
+  /** Publishes +switch-master for masters whose host name resolves to a new address. */
   private void tellOfMove(String name, String from, String to) {
     for (WatchedPrimary primary : directory.primaries()) {
       Endpoint address = primary.address();
@@ -299,7 +300,7 @@ final class Operations {
     primary.touch();
   }
 
-  /** Elections among earlier voters may have taken place in any epoch up to the floor. */
+  /** Applies a new member list. Earlier members may have held elections up to its floor epoch. */
   void voters(Electorate electorate) {
     Optional<Electorate> before = ctx.electorate;
     boolean others = Electorate.versionOf(before) != electorate.version();
@@ -315,10 +316,7 @@ final class Operations {
     }
   }
 
-  /**
-   * Who is a member no more, or was replaced, is looked for no more either. A redis-sentinel that
-   * is not counted yet stays.
-   */
+  /** Forgets peers that are no longer members, except redis-sentinels that were never counted. */
   private void forgetFormer(Optional<Electorate> before, Electorate now) {
     List<Peer> former =
         directory.peers().stream()

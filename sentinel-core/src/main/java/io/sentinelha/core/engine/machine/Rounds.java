@@ -24,7 +24,7 @@ import io.sentinelha.core.engine.watch.GuardKeeper;
 import io.sentinelha.core.engine.watch.Heartbeats;
 import io.sentinelha.core.engine.watch.HelloHandler;
 
-/** Calls the rules, in a fixed order, for what something happened to or what is due. */
+/** Runs the rules, in a fixed order, for a master or a peer whose timer has fired. */
 final class Rounds {
 
   private final Context ctx;
@@ -39,7 +39,7 @@ final class Rounds {
     this.heartbeats = new Heartbeats(ctx, directory.nodes());
   }
 
-  /** Looks at everything that concerns one primary or one peer; says when to look again. */
+  /** Returns when to run the rules for this master or peer again. */
   long look(Schedulable scheduled) {
     NextDeadline deadline = new NextDeadline();
     if (scheduled instanceof WatchedPrimary primary) {
@@ -73,7 +73,7 @@ final class Rounds {
       GuardKeeper.run(ctx, primary, deadline);
       DownQueries.run(ctx, primary, deadline);
     }
-    // Last, because what was decided above may want a report or a hello at once.
+    // Last, because the rules above may have made an INFO or a hello due.
     heartbeats.run(primary, deadline);
   }
 }

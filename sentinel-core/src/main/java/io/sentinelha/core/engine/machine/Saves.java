@@ -14,7 +14,9 @@ import io.sentinelha.core.engine.watch.RedisRhythm;
 import java.util.Map;
 import java.util.Optional;
 
-/** What follows when the state is on disk, or could not be brought there. */
+/**
+ * Handles the result of a save: releases the effects that waited for it, or reports the failure.
+ */
 final class Saves {
 
   private final Context ctx;
@@ -25,7 +27,9 @@ final class Saves {
     this.directory = directory;
   }
 
-  /** Said once: the save is tried again every second, and nobody here votes before it works. */
+  /**
+   * Logs only the first failure. The save is retried every second, and no vote is given meanwhile.
+   */
   void failed(Event.SaveFailed e) {
     if (!ctx.durability.isFailing()) {
       ctx.announce(
@@ -39,7 +43,7 @@ final class Saves {
     ctx.emitAll(ctx.durability.onFailed(e.version(), ctx.now));
   }
 
-  /** What waited for the disk is said; where a configuration became safe, everybody is told. */
+  /** Releases the deferred effects, and announces configurations that are now on disk. */
   void done(Event.Saved e) {
     Map<String, DurableState.Primary> before = ctx.durability.savedByName();
     boolean wasFailing = ctx.durability.isFailing();
@@ -55,7 +59,7 @@ final class Saves {
         primary.wantHello();
         primary.touch();
       } else if (!primary.isIdle()) {
-        primary.touch(); // It may be what the failover waits for.
+        primary.touch(); // The failover may be waiting for this save.
       }
     }
   }
@@ -64,7 +68,7 @@ final class Saves {
     return !was.address().equals(is.address()) || !was.configEpoch().equals(is.configEpoch());
   }
 
-  /** From when on everybody may hear that the primary has left that address. */
+  /** When the new master may be announced to redis-sentinels; see {@link RedisRhythm}. */
   private long whenToTell(WatchedPrimary primary, Endpoint former) {
     boolean isMixed = primary.peerStates().stream().anyMatch(o -> !o.peer.isOurKind);
     Optional<DataNode> node =

@@ -27,7 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes views. A primary to which nothing happened since the last view is not looked at again. */
+/** Builds {@link SupervisorView} snapshots, reusing the views of unchanged masters. */
 final class ViewBuilder {
 
   private final Context ctx;
@@ -95,7 +95,7 @@ final class ViewBuilder {
     return zones.isEmpty() ? Map.of() : Collections.unmodifiableMap(zones);
   }
 
-  /** Clients, too, hear of a promotion only when a crash cannot take it back. */
+  /** Clients get the promoted replica's address only after it is saved. */
   private Endpoint spokenAddress(WatchedPrimary primary) {
     boolean unsafe =
         primary.failover() instanceof Failover.Reconfiguring r && !ctx.durability.isSafe(r.moved());

@@ -1,6 +1,6 @@
 /**
- * The engine itself: takes an event in, carries out orders, calls the rules for what is due, saves,
- * and shows what it knows.
+ * The engine's entry point: dispatches events, executes commands, runs the rules that are due and
+ * builds views.
  */
 @NullMarked
 package io.sentinelha.core.engine.machine;

@@ -7,9 +7,8 @@ import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
- * When this supervisor stands for election for one primary. Whoever voted for another leaves it the
- * time to finish, but not longer than one failover may take; whoever failed tries again after a
- * delay that doubles up to a bound.
+ * Decides when this supervisor may start an election for one master. After voting for a peer it
+ * waits up to the failover timeout; after a failed attempt it backs off exponentially.
  */
 public final class Candidacy {
 
@@ -26,17 +25,17 @@ public final class Candidacy {
   /** How often a view change was given up or interrupted because it took too long. */
   private int timeouts;
 
-  /** When the last attempt found no replica fit to be promoted. */
+  /** When the last attempt found no eligible replica. */
   private long lackedReplicaAt = Times.NEVER;
 
   private Optional<String> votedFor = Optional.empty();
   private long votedAt = Times.NEVER;
 
   /**
-   * Whether to stand now.
+   * Whether to start an election now.
    *
-   * @param leaderIsDown whether the candidate last voted for is itself down
-   * @param othersFirst for how long others are let go first
+   * @param leaderIsDown whether the candidate last voted for is down
+   * @param othersFirst the delay that lets the peers ahead in the stagger go first
    */
   public boolean isTime(
       Context ctx,
@@ -55,14 +54,14 @@ public final class Candidacy {
     return deadline.due(ctx.now, plannedAt + othersFirst);
   }
 
-  /** How many votes in a row were split. */
+  /** The number of consecutive split votes. */
   public int splits() {
     return splits;
   }
 
   /**
-   * Whether the last attempt found no replica that could be promoted, so that another one needs
-   * news of one. After a while it is made all the same.
+   * Whether the last attempt found no eligible replica, so that a retry should wait for one.
+   * Expires after two failover timeouts.
    */
   public boolean lacksReplica(long now, long failoverTimeout, NextDeadline deadline) {
     return lackedReplicaAt != Times.NEVER
@@ -70,27 +69,26 @@ public final class Candidacy {
             now, lackedReplicaAt + FAILOVER_TIMEOUTS_WITHOUT_REPLICA * failoverTimeout);
   }
 
-  /** Whether no attempt has failed since the primary went down. */
+  /** Whether no attempt has failed since the master went down. */
   public boolean isFirstAttempt() {
     return failures == 0;
   }
 
-  /** How many attempts have failed since the primary went down. */
+  /** How many attempts have failed since the master went down. */
   public int failures() {
     return failures;
   }
 
-  /** An attempt failed because no replica was fit. */
   public void lackedReplica(long now) {
     lackedReplicaAt = now;
   }
 
-  /** Whom this supervisor voted for and now waits for, if anybody. */
+  /** The candidate that this supervisor waits for, if any. */
   public Optional<String> votedFor() {
     return votedFor;
   }
 
-  /** Another has this supervisor's vote, or has won without it. */
+  /** Waits for a peer that has this supervisor's vote or has won without it. */
   public void leaveTo(String leader, long now) {
     votedFor = Optional.of(leader);
     votedAt = now;
@@ -109,7 +107,9 @@ public final class Candidacy {
     timeouts++;
   }
 
-  /** No attempt could succeed now, so the first one that can is not delayed by earlier failures. */
+  /**
+   * No attempt can succeed now; resets the backoff so that the first possible one is not delayed.
+   */
   public void blocked() {
     failures = 0;
     notBefore = Times.NEVER;
@@ -129,7 +129,7 @@ public final class Candidacy {
     splits++;
   }
 
-  /** An attempt failed: again after a while, longer each time. */
+  /** Backs off after a failed attempt. */
   public void failed(Context ctx, long failoverTimeout) {
     long longest = Math.min(failoverTimeout, RETRY_MAX_MILLIS);
     long delay = Math.min(longest, RETRY_BASE_MILLIS << Math.min(failures, 10));
@@ -137,7 +137,7 @@ public final class Candidacy {
     notBefore = ctx.now + delay + ctx.random.nextLong(delay / 2 + 1);
   }
 
-  /** The primary is up again, or has moved, or an operator wants a fresh start. */
+  /** Resets everything: the master is up again or was replaced, or an operator reset it. */
   public void crisisOver() {
     plannedAt = Times.NEVER;
     notBefore = Times.NEVER;
@@ -159,7 +159,7 @@ public final class Candidacy {
     lackedReplicaAt = archive.number(lackedReplicaAt);
   }
 
-  /** The primary is not objectively down any more: plans are void, what was learnt is not. */
+  /** Cancels the planned election but keeps the backoff. */
   public void standDown() {
     plannedAt = Times.NEVER;
   }

@@ -5,7 +5,7 @@ import io.sentinelha.core.engine.ChannelKind;
 import io.sentinelha.core.engine.context.NextDeadline;
 import io.sentinelha.core.engine.context.Times;
 
-/** One connection of a link: whether it is there, and when to try again if not. */
+/** The state of one of a link's connections, and when to reconnect it. */
 final class Channel {
 
   private enum State {
@@ -15,8 +15,8 @@ final class Channel {
   }
 
   /**
-   * A connection that lived shorter than this is not replaced at once: whoever accepts and hangs up
-   * would otherwise keep us busy.
+   * A connection that closes sooner than this is not replaced at once; a server that accepts and
+   * closes would otherwise cause a busy loop.
    */
   private static final long SHORT_LIFE_MILLIS = 1_000;
 
@@ -39,12 +39,12 @@ final class Channel {
     return attempt;
   }
 
-  /** Whether news of this attempt is news of the present connection. */
+  /** Whether an event with this attempt number concerns the current connection. */
   boolean isPresent(long attemptOfNews) {
     return attempt == attemptOfNews && state != State.CLOSED;
   }
 
-  /** Whether it is time to open; names the moment if it is too early. */
+  /** Whether to connect now; if it is too early, registers the deadline. */
   boolean wantsOpening(long now, NextDeadline deadline) {
     return state == State.CLOSED && deadline.due(now, retryAt);
   }
@@ -61,7 +61,7 @@ final class Channel {
     lastHeard = now;
   }
 
-  /** The connection is gone or never came; a new one is opened at once if this one had lasted. */
+  /** Allows an immediate reconnect if the connection had lasted long enough. */
   void closed(long now) {
     boolean hadLasted = state == State.OPEN && now - openedAt >= SHORT_LIFE_MILLIS;
     state = State.CLOSED;

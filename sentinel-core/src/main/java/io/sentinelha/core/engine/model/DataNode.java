@@ -56,7 +56,7 @@ public final class DataNode {
   private OffsetLog offsets = OffsetLog.EMPTY;
   private WriteProgress writes = WriteProgress.NONE;
 
-  /** Whether the node was not seen replicating from the master since the last failover. */
+  /** Whether the node has not been seen replicating from the master since the last failover. */
   private boolean awaitsRepointing;
 
   private NodeHealth health = NodeHealth.UNKNOWN;
@@ -148,7 +148,7 @@ public final class DataNode {
     return Times.passed(now, health.lastDownAt(), period);
   }
 
-  /** Whether the last INFO came at most {@code age} ago. */
+  /** Whether the last INFO arrived at most {@code age} ago. */
   public boolean hasInfoSince(long now, long age) {
     return info.receivedAt() != Times.NEVER && now - info.receivedAt() <= age;
   }
@@ -163,7 +163,7 @@ public final class DataNode {
     }
   }
 
-  /** Asks for INFO now, behind what was just sent, even if an earlier request is unanswered. */
+  /** Sends INFO now, even if an earlier request is unanswered. */
   public void askInfoNow(Context ctx, PrimarySettings settings) {
     infoPoll = new InfoPoll(ctx.now, infoPoll.pending + 1);
     link.send(ctx, new Request.Info(), settings.renamedCommands());

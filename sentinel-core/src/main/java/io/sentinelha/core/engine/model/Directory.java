@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All primaries and peers, found by name, by address, by id and by link. */
+/** The registry of monitored masters and peers, indexed by name, address, id and link. */
 public final class Directory {
 
   private final Context ctx;
@@ -30,15 +30,11 @@ public final class Directory {
   private final Map<Endpoint, WatchedPrimary> byAddress = new HashMap<>();
   private long indexVersion = -1;
 
-  /**
-   * @param observers gives each primary an observer
-   */
   public Directory(Context ctx, FailoverObserver.Factory observers) {
     this.ctx = ctx;
     this.observers = observers;
   }
 
-  /** The data nodes of all primaries. */
   public Nodes nodes() {
     return nodes;
   }
@@ -51,7 +47,7 @@ public final class Directory {
     return Optional.ofNullable(primaries.get(name));
   }
 
-  /** The primary that peers know by this address: the one before a switch that is under way. */
+  /** Finds a master by the address that peers use: during a failover, the former one. */
   public Optional<WatchedPrimary> primaryAt(String host, long port) {
     if (indexVersion != ctx.addressVersion()) {
       indexVersion = ctx.addressVersion();
@@ -65,7 +61,7 @@ public final class Directory {
     return Optional.ofNullable(byAddress.get(ctx.names.place(address)));
   }
 
-  /** Takes up a primary with all that is remembered of it. */
+  /** Starts monitoring a master with its saved replicas and peers. */
   public WatchedPrimary add(DurableState.Primary from) {
     WatchedPrimary primary = make(ctx.newPrimaryId(), from, ctx.newLink());
     primaries.put(primary.name, primary);
@@ -90,7 +86,7 @@ public final class Directory {
     ctx.durability.change();
   }
 
-  /** Makes a peer one of those that watch a primary. */
+  /** Registers a peer for a master, reusing the link if the peer is already known. */
   public PeerState introduce(WatchedPrimary primary, String runId, Endpoint address) {
     Peer peer = peers.get(runId);
     if (peer == null || !peer.address.equals(address)) {
@@ -104,7 +100,7 @@ public final class Directory {
     return peerState;
   }
 
-  /** The peer does not watch this primary any more; its link goes with the last one. */
+  /** Removes a peer from one master, and closes its link if no other master uses it. */
   public void forget(PeerState peerState) {
     Peer peer = peerState.peer;
     peerState.primary().removePeerState(peerState);
@@ -121,9 +117,9 @@ public final class Directory {
   }
 
   /**
-   * A peer has a new address: whoever else knew it under the old one learns the new one too.
+   * Applies a peer's new address to the other masters that it monitors.
    *
-   * @return how many other primaries were updated
+   * @return how many other masters were updated
    */
   public int moveElsewhere(WatchedPrimary primary, Peer moved) {
     int updated = 0;
@@ -147,7 +143,7 @@ public final class Directory {
     return peers.values();
   }
 
-  /** The addresses of all nodes and peers, as they are known. */
+  /** The addresses of all nodes and peers. */
   public Stream<Endpoint> addresses() {
     return primaries.values().stream()
         .flatMap(
@@ -175,7 +171,7 @@ public final class Directory {
     }
   }
 
-  /** Archives a primary without opinions; when loading, what is given does not matter. */
+  /** Saves or loads a master without its peers; {@code given} is empty when loading. */
   private WatchedPrimary pass(Archive archive, Optional<WatchedPrimary> given) {
     long id = archive.number(given.map(p -> p.id).orElse(0L));
     LinkId link = archive.value(LinkId.class, given.map(p -> p.node().link.id).orElse(LinkId.NONE));
@@ -193,7 +189,7 @@ public final class Directory {
   }
 
   private void passPeers(Archive archive) {
-    // All that have a link; one whose successor at another address took its name has, too.
+    // Includes peers whose id now belongs to a peer at another address.
     List<Peer> linked =
         peerByLink.values().stream()
             .sorted(Comparator.comparingLong(peer -> peer.link.id.value()))
@@ -222,7 +218,7 @@ public final class Directory {
     }
   }
 
-  /** The i-th of those that are there; nothing while an archive is loaded. */
+  /** Empty while loading, when the list has no elements yet. */
   private static <T> Optional<T> at(List<T> all, int i) {
     return i < all.size() ? Optional.of(all.get(i)) : Optional.empty();
   }

@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record FailbackState(List<Healthy> healthy, Epoch epoch, int attempts, long lastAttemptAt) {
 
-  /** One process of a replica, and since when it has been healthy without interruption. */
+  /** A replica process, and since when it has been continuously healthy. */
   public record Healthy(Endpoint address, String runId, long since) {}
 
   public static final FailbackState NONE = new FailbackState(List.of(), Epoch.ZERO, 0, Times.NEVER);

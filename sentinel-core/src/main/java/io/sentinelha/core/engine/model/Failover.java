@@ -101,7 +101,7 @@ public sealed interface Failover permits Failover.Active, Failover.Idle {
    *
    * @param ownVote the durable version that contains the candidate's own vote; no peer is asked
    *     before it is saved
-   * @param asking since when peers are asked; NEVER before the own vote is saved
+   * @param asking since when votes are requested; NEVER until the own vote is saved
    */
   record Electing(Attempt attempt, long since, Ballot ballot, long ownVote, long asking)
       implements Abortable {

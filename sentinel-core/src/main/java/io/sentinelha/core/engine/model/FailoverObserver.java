@@ -13,18 +13,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Told what is seen and done when one primary is to be failed over. Decides nothing and is asked
- * nothing by the rules.
+ * Is notified of every step in one master's outages and failovers, in order to record them. No
+ * decision depends on it.
  */
 public interface FailoverObserver {
 
-  /** Makes the observer of a primary. */
   @FunctionalInterface
   interface Factory {
     FailoverObserver make(Context ctx, WatchedPrimary primary);
   }
 
-  // Who finds the primary down.
+  // Failure detection.
 
   void down(Cause why);
 
@@ -36,79 +35,79 @@ public interface FailoverObserver {
 
   void notAgreed();
 
-  /** A failover would begin now if it might. */
+  /** A failover is due but blocked. */
   void heldBack(String why);
 
-  /** Something happened that matters if the primary is down or is being replaced. */
+  /** Notes something that is relevant only during an outage or a failover. */
   void meanwhile(What what, String subject, String details);
 
-  /** What was seen since the primary was found down; empty while it is well. */
+  /** The timeline since the master was marked as down; empty while it is up. */
   List<Account.Moment> outage();
 
-  // Votes.
+  // Election.
 
   void stood(Epoch in, boolean byOrder);
 
-  /** The same candidacy goes on in a later epoch. */
+  /** The same candidacy continues in a later epoch. */
   void stoodAgain(Epoch in);
 
   void voted(String candidate, Epoch in);
 
   void voteAsked(Peer peer, long in);
 
-  /** A peer told whom it voted for last, in whatever epoch; empty for nobody. */
+  /** A peer reported its last vote, which may be of any epoch; empty for none. */
   void voteHeard(Peer peer, Optional<String> candidate, long in);
 
   void elected();
 
-  /** Another has won in this same epoch, so the attempt goes on elsewhere. */
+  /** A peer has won this epoch and continues the failover. */
   void lostTo(String winner);
 
   // Promotion.
 
-  /** What the choice came to, also when no replica is fit and the attempt will be given up. */
+  /** The result of replica selection, even if no replica is eligible. */
   void judged(List<Verdict> all);
 
   void selected(DataNode chosen);
 
-  /** What the choice means for acknowledged writes, in a lossless group. */
+  /** Whether the selection may lose acknowledged writes, in a lossless group. */
   void assessed(String verdict);
 
   void promotionSent(DataNode chosen);
 
-  /** The first order failed; it is given again in another form. */
+  /** The replica rejected the promotion command. */
   void promotionRefused(DataNode chosen, String error);
 
   void promoted(DataNode chosen);
 
-  /** The new primary is on disk: from here on others may hear of it. */
+  /** The new master is saved, so it may be announced. */
   void saved();
 
   void noteNode(What what, DataNode node);
 
   void timeIsUp();
 
-  // Ends.
+  // Outcome.
 
-  /** The end of an own failover; called while the former primary is still the one watched. */
+  /** This supervisor's failover has ended; called before the master is replaced in the model. */
   void switched(Endpoint where);
 
-  /** A peer told of a newer configuration; called while the former primary is still watched. */
+  /** A peer announced a newer configuration; called before the master is replaced in the model. */
   void movedBy(Peer teller, Endpoint where, Epoch in);
 
   /** A view change has ended with the same master. */
   void kept();
 
-  /** An own attempt came to nothing. */
+  /** This supervisor's attempt has failed. */
   void aborted(String why);
 
-  /** Whatever goes on is not looked at any longer. */
+  /** Ends the record of the current outage and attempt. */
   void close(String why);
 
-  /** A node reported, which may say more about what the last switch cost. */
+  /** A node sent INFO, which may refine the loss estimate. */
   void reported(DataNode node);
 
-  /** What the last switch, or a restart without one, is known to have cost; for people to see. */
+  /** The data lost in the last failover or restart, for display. */
   Optional<Loss> lastLoss();
 
   void pass(Archive archive);

@@ -5,14 +5,13 @@ import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
- * The last order that no failover of a primary begins by itself for a while, or that this is over.
+ * The latest command to pause or resume automatic failover of a master.
  *
- * @param stamp of two orders that supervisors hear of, the one with the higher stamp counts
- * @param until when it ends; for the end of one, how long others that may know of the pause are
- *     told
- * @param wallUntil the same in milliseconds since 1970, to be found again after a restart
- * @param lifted whether failovers may begin
- * @param reason what the operator said
+ * @param stamp the command with the higher stamp wins
+ * @param until when the pause ends; after a resume, until when peers are notified of it
+ * @param wallUntil the same in milliseconds since 1970, which survives a restart
+ * @param lifted whether the pause has ended
+ * @param reason the operator's note
  */
 public record FailoverPause(long stamp, long until, long wallUntil, boolean lifted, String reason) {
 
@@ -22,7 +21,7 @@ public record FailoverPause(long stamp, long until, long wallUntil, boolean lift
     return !lifted && now < until;
   }
 
-  /** The same when its time is over. Who has yet to hear of it need not. */
+  /** The expired pause. Peers need no notification, because it expires there too. */
   public FailoverPause ended() {
     return new FailoverPause(stamp, until, wallUntil, true, reason);
   }

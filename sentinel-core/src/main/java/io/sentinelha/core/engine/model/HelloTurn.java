@@ -4,13 +4,13 @@ import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 
-/** When the next hello over one link is due, and whether the last one is answered. */
+/** Schedules the hellos on one link, with at most one in flight. */
 public final class HelloTurn {
 
   private long dueAt = Times.NEVER;
   private boolean inFlight;
 
-  /** Whether a hello can be sent now: one at a time is on its way. */
+  /** Whether no hello is in flight. */
   public boolean isFree() {
     return !inFlight;
   }
@@ -24,12 +24,12 @@ public final class HelloTurn {
     dueAt = Times.ONCE_ANSWERED;
   }
 
-  /** The next look says hello at once. */
+  /** Makes a hello due at once. */
   public void want() {
     dueAt = Times.NEVER;
   }
 
-  /** Says hello at that moment, if nothing makes it come earlier. */
+  /** Schedules the next hello. */
   public void by(long moment) {
     dueAt = moment;
   }
@@ -38,11 +38,11 @@ public final class HelloTurn {
   public long answered(Context ctx, long period) {
     inFlight = false;
     long next = ctx.now + period;
-    dueAt = Math.min(next, dueAt); // News came meanwhile.
+    dueAt = Math.min(next, dueAt); // A hello may have been requested meanwhile.
     return dueAt;
   }
 
-  /** What was said on a connection that is gone will not be answered. */
+  /** A hello sent on the previous connection will not be answered. */
   void connectionRenewed() {
     inFlight = false;
     want();

@@ -91,8 +91,8 @@ public record LastInfo(
             && isMaster
             && master.equals(Optional.of(group.node().address))
             && reply.keys().orElse(0) > 0;
-    // When its master dies, a replica no longer reports the sync that it could not finish.
-    // A sync that finished between two reports has changed its replication ID or its offset.
+    // When its master dies, a replica no longer reports the sync that it could not finish. A sync
+    // that finished between two INFO replies has changed its replication ID or its offset.
     boolean syncBrokeOff =
         inFullSync && !isMaster && !reply.linkUp().orElse(false) && reply.history().equals(history);
     return new LastInfo(

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A link to a data node or a peer, and the signs of life that came over it. When to connect, when
- * to give a connection up and when to ping are decided here.
+ * The connections to one data node or peer. Decides when to connect, reconnect and ping, and tracks
+ * the replies that failure detection relies on.
  */
 public final class Link {
 
@@ -29,15 +29,15 @@ public final class Link {
   private static final long HELLOS_MISSED = 3;
 
   /**
-   * How long a connection may be missing before clients hear of it. A change of role cuts the
-   * connections of every client of a node, this one's too, and they are made anew at once: a client
-   * that looked in between would leave a healthy node alone until the next event, if ever.
+   * How long a connection may be missing before clients see the node as disconnected. A role change
+   * drops all of a node's connections, and a client that checked just then might avoid a healthy
+   * node indefinitely.
    */
   private static final long RENEWAL_MILLIS = 1_000;
 
   /**
-   * A connection on which the login was refused is made anew after this time: a password that is
-   * being changed on both ends is right again in a moment, and only a new connection tries it.
+   * After an authentication error the link reconnects after this time: the password may be in
+   * rotation, and only a new connection tries it again.
    */
   private static final long LOGIN_RETRY_MILLIS = 1_000;
 
@@ -50,23 +50,25 @@ public final class Link {
   private int pending;
   private long lostAt;
 
-  /** When the other end last cut a connection. */
+  /** When the remote end last closed a connection. */
   private long brokenAt = Times.NEVER;
 
-  /** When to make a connection anew that seems to be stuck; {@link Times#NEVER} if none does. */
+  /** When to replace a connection that seems stuck; {@link Times#NEVER} if it does not. */
   private long renewAt = Times.NEVER;
 
-  /** Whether a sign of life came over the present connection. */
+  /** Whether a valid reply arrived on the current connection. */
   private boolean served;
 
-  /** On which attempt the other end last demanded a login; 0 when it has served since. */
+  /** The attempt that last got an authentication error; 0 after a valid reply. */
   private long lockedOutOn;
 
-  /** Whether the first attempt to connect is still under way: nobody has been silent yet. */
+  /**
+   * Whether the first connection attempt is still pending; silence is not counted until it ends.
+   */
   private boolean untried = true;
 
-  // Signs of life. A link whose first attempt has ended counts as one with an unanswered ping, so
-  // that a node that was never reached goes down like one that fell silent.
+  // The end of the first connection attempt counts as an unanswered ping, so that a node that was
+  // never reached is marked as down too.
   private long unansweredSince;
   private long lastPingSent = Times.NEVER;
   private long lastValidReply;
@@ -88,9 +90,9 @@ public final class Link {
   }
 
   /**
-   * What it takes to reach the other end.
+   * The address, credentials and timings of the remote end.
    *
-   * @param helloMillis how often something should be heard on the subscription
+   * @param helloMillis the expected interval between hellos on the subscription
    */
   public record Target(
       Endpoint address,
@@ -100,7 +102,7 @@ public final class Link {
       long retryMillis,
       long helloMillis) {}
 
-  /** Opens what is closed and closes what is stuck. */
+  /** Opens closed connections and replaces stuck ones. */
   public void maintain(Context ctx, Target target, NextDeadline deadline) {
     if (!target.address.isReachable()) {
       return;
@@ -114,7 +116,7 @@ public final class Link {
           if (channel.isStale(ctx.now, minimumAge(ctx), silence, deadline)) {
             close(ctx, channel);
           }
-          // Whoever takes none takes no other.
+          // If the command connection fails, this one would fail too.
           if (command.isOpen()) {
             open(ctx, channel, target, deadline);
           }
@@ -131,7 +133,7 @@ public final class Link {
       return;
     }
     if (channel == command && channel.attempt() == 0) {
-      lostAt = ctx.now + RENEWAL_MILLIS; // It is not known to be lost, but about to be made.
+      lostAt = ctx.now + RENEWAL_MILLIS; // Not lost yet: this is the first attempt.
     }
     channel.opening(ctx.now, target.retryMillis);
     int timeout =
@@ -151,10 +153,7 @@ public final class Link {
             timeout));
   }
 
-  /**
-   * A connection that has existed for a while, whose ping is unanswered for half the time that
-   * makes a node down, may itself be what is broken.
-   */
+  /** If a ping is unanswered for half of down-after, the connection itself may be broken. */
   private void closeIfStuck(Context ctx, Target target, NextDeadline deadline) {
     if (!command.isOpen() || unansweredSince == Times.NEVER) {
       return;
@@ -178,7 +177,7 @@ public final class Link {
     boolean lockedOut = command.isOpen() && lockedOutOn == command.attempt();
     if (lockedOut && deadline.due(ctx.now, command.openedAt() + LOGIN_RETRY_MILLIS)) {
       close(ctx, command);
-      pubsub.ifPresent(channel -> close(ctx, channel)); // Nothing is heard there either.
+      pubsub.ifPresent(channel -> close(ctx, channel)); // It is not authenticated either.
     }
   }
 
@@ -194,8 +193,7 @@ public final class Link {
   }
 
   /**
-   * Closes both connections: the node is forgotten, or what to say to it changed, be it a password
-   * or the name of a command.
+   * Closes both connections, because the node is removed or its credentials or commands changed.
    */
   public void closeAll(Context ctx) {
     lockedOutOn = 0;
@@ -205,7 +203,7 @@ public final class Link {
     pending = 0;
   }
 
-  /** Whether news concerns the present connection of that kind. */
+  /** Whether an event with this attempt number concerns the current connection. */
   public boolean isPresent(ChannelKind kind, long attempt) {
     return channel(kind).map(c -> c.isPresent(attempt)).orElse(false);
   }
@@ -222,7 +220,7 @@ public final class Link {
       pending = 0;
       served = false;
       localHost = host;
-      lastPingSent = Times.NEVER; // The first thing to say on a new connection.
+      lastPingSent = Times.NEVER; // Ping at once on a new connection.
     }
   }
 
@@ -261,12 +259,12 @@ public final class Link {
     return command.isOpen();
   }
 
-  /** Whether a request can be sent now. */
+  /** Whether a request can be sent now; {@code references} scales the limit of pending ones. */
   public boolean canSend(int references) {
     return command.isOpen() && pending < MAX_PENDING * references;
   }
 
-  /** Whether so much is unanswered that something may be waiting to be sent. */
+  /** Whether so many requests are pending that another may be waiting to be sent. */
   public boolean isCrowded() {
     return pending > MAX_PENDING / 2;
   }
@@ -276,7 +274,7 @@ public final class Link {
     ctx.emit(new Effect.Send(id, command.attempt(), request, renamedCommands));
   }
 
-  /** Pings when it is time to, whether the last ping was answered or not. */
+  /** Sends a ping if one is due, even if the last one is unanswered. */
   public void ping(Context ctx, long period, int references, NextDeadline deadline) {
     if (!canSend(references)) {
       return;
@@ -292,12 +290,12 @@ public final class Link {
     }
   }
 
-  /** Whether it is time for a ping that is not the first on its connection. */
+  /** Whether a ping is due, not counting the first one of a connection. */
   public boolean isNextPingDue(Context ctx, long period) {
     return lastPingSent != Times.NEVER && ctx.now >= Pace.nextPing(ctx, lastPingSent, period);
   }
 
-  /** Something is sent that whoever answers pings answers at once. */
+  /** Counts the request that is about to be sent as a ping. */
   public void asksLikePing(Context ctx) {
     if (lastPingSent != Times.NEVER) {
       lastPingSent = ctx.now;
@@ -306,9 +304,9 @@ public final class Link {
   }
 
   /**
-   * The answer to what was sent like a ping; only a ping itself tells why it was refused. A server
-   * that refuses pings, for example because it cannot save, may take a hello all the same: that
-   * says nothing for it.
+   * Handles the reply to a request that replaced a ping. After an error a real ping follows, to
+   * learn the cause. The same holds while the server rejects pings, since it may still accept
+   * hellos.
    */
   public void answeredLikePing(Context ctx, boolean accepted) {
     if (accepted && lastReply <= lastValidReply) {
@@ -341,8 +339,8 @@ public final class Link {
   }
 
   /**
-   * For how long the node has given no sign of life; 0 when the last ping was answered and the
-   * connection stands, and as long as nothing is known of it.
+   * How long a valid reply has been outstanding; 0 if none is, or before the first connection
+   * attempt has ended.
    */
   public long silence(long now) {
     if (untried) {
@@ -354,29 +352,26 @@ public final class Link {
     return command.isOpen() ? 0 : Math.max(0, now - lastValidReply);
   }
 
-  /** Whether a sign of life is missing at this moment, for however short a time. */
+  /** Whether a ping is unanswered or the connection is closed, however briefly. */
   public boolean isSilent() {
     return unansweredSince != Times.NEVER || !command.isOpen();
   }
 
   /**
-   * For how long connections are known to be refused or reset, without interruption: from the first
-   * refusal to the last one, so that a single reset proves nothing while a slow connection is being
-   * made. 0 when they are not.
+   * How long connections have been continuously refused or reset; 0 if they are not. It is measured
+   * from the first refusal to the last, so that a single reset before a slow connect proves
+   * nothing.
    */
   public long refusedMillis() {
     return refusedSince == Times.NEVER ? 0 : lastRefusal - refusedSince;
   }
 
-  /** Whether the last attempt to connect was refused: then the process is gone. */
+  /** Whether the last connection attempt was refused, which means that the process is gone. */
   public boolean isRefused() {
     return refusedSince != Times.NEVER;
   }
 
-  /**
-   * Starts the count of silence anew: the node gets a new task, and the time that it was silent in
-   * the old one must not count.
-   */
+  /** Restarts the down-after timers, for example because the node has a new role. */
   public void giveCredit(long now) {
     if (unansweredSince != Times.NEVER || !command.isOpen()) {
       unansweredSince = now;
@@ -387,7 +382,7 @@ public final class Link {
     }
   }
 
-  /** When the last connection broke, if there has been none since; else {@link Times#NEVER}. */
+  /** When the connection broke; {@link Times#NEVER} if it is open. */
   public long brokenAt() {
     return command.isOpen() ? Times.NEVER : brokenAt;
   }
@@ -415,12 +410,12 @@ public final class Link {
     renewAt = archive.number(renewAt);
   }
 
-  /** Whether the other end answers, but with a demand to log in. */
+  /** Whether the remote end replies with an authentication error. */
   public boolean isLockedOut() {
     return lockedOutOn != 0;
   }
 
-  /** What clients may see of a link. One that the other end does not let in connects nobody. */
+  /** A link that fails to authenticate is shown as disconnected. */
   public LinkView view() {
     boolean lockedOut = lockedOutOn != 0;
     return new LinkView(

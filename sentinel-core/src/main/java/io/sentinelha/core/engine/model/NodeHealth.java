@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.context.Times;
 
 /**
- * This supervisor's failure detection for one node. Each moment may be {@link Times#NEVER}.
+ * This supervisor's failure detection state for one node. Each time may be {@link Times#NEVER}.
  *
  * @param downSince since when the node is subjectively down
  * @param restartedAt when a restart was detected, until the node replies to a PING

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Every data node, found by the link that news comes from. */
+/** The data nodes of all masters, indexed by link. */
 public final class Nodes {
 
   private final Map<LinkId, DataNode> byLink = new HashMap<>();
@@ -27,8 +27,8 @@ public final class Nodes {
   }
 
   /**
-   * Whether a node leads another group that is watched here, or follows the primary of one: its
-   * address has gone to somebody else, as those of containers do.
+   * Whether a node is the master of another monitored group, or replicates from one. Its address
+   * was then reassigned, as happens with containers.
    */
   boolean servesAnother(DataNode node) {
     Optional<Endpoint> leader =
@@ -48,7 +48,7 @@ public final class Nodes {
     return byLink.size();
   }
 
-  /** From here on, a node in an archive is named by its link. */
+  /** From now on, the checkpoint refers to a node by its link id. */
   void pass(Archive archive) {
     archive.references(
         DataNode.class,

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes event payloads: the subject first, in the form that clients take apart by blanks. */
+/** Builds the events that the supervisor publishes, in Redis Sentinel's space-separated format. */
 public final class Notices {
 
   private Notices() {}
 
-  /** About the primary itself. */
+  /** An event about the master. */
   public static Notice primary(Level level, String event, WatchedPrimary primary, String more) {
     return about(primary, level, event, subject(primary) + more);
   }
@@ -25,7 +25,7 @@ public final class Notices {
     return primary(level, event, primary, "");
   }
 
-  /** About one of the data nodes of a primary, which may be the primary itself. */
+  /** An event about a data node, which may be the master. */
   public static Notice node(
       Level level, String event, WatchedPrimary primary, DataNode node, String more) {
     if (node == primary.node()) {
@@ -40,21 +40,20 @@ public final class Notices {
     return node(level, event, primary, node, "");
   }
 
-  /** About a peer, as one of those that watch a primary. */
+  /** An event about a peer. */
   public static Notice peer(Level level, String event, WatchedPrimary primary, Peer peer) {
     String subject =
         "sentinel " + peer.runId + " " + words(primary.spoken(peer.address)) + at(primary);
     return about(primary, level, event, subject);
   }
 
-  /** The primary is now somewhere else. */
   public static Notice switched(WatchedPrimary primary, Endpoint from, Endpoint to) {
     String addresses =
         primary.name + " " + words(primary.spoken(from)) + " " + words(primary.spoken(to));
     return about(primary, Level.WARNING, "+switch-master", addresses);
   }
 
-  /** What a change of the primary cost, or a restart if it stayed where it was. */
+  /** The data lost in a failover, or in a restart if both addresses are equal. */
   public static Notice loss(WatchedPrimary primary, Endpoint from, Endpoint to, Loss loss) {
     Level level = loss.bytes().orElse(0) > 0 ? Level.WARNING : Level.NOTICE;
     String figures =
@@ -72,18 +71,16 @@ public final class Notices {
     return value.isPresent() ? Long.toString(value.getAsLong()) : "?";
   }
 
-  /** This supervisor gave its vote. */
   public static Notice vote(WatchedPrimary primary, String candidate, Epoch epoch) {
     return about(primary, Level.WARNING, "+vote-for-leader", candidate + " " + epoch);
   }
 
-  /** The group is in a new epoch, because of that primary. */
   static Notice epoch(WatchedPrimary primary, Epoch epoch) {
     return about(primary, Level.WARNING, "+new-epoch", Long.toString(epoch.value()));
   }
 
   /**
-   * Where a script tells clients to go, if an operator has one for that.
+   * The call of the client-reconfig-script, if one is configured.
    *
    * @param isLeader whether this supervisor carries out the failover
    */

@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.Role;
  * @param returnedInRole the node had this role in its first reply after being down
  * @param followsSince when the node's role or its master last changed
  * @param hasLed the node has reported the master role since it became the group's master
- * @param hasFollowed the node was seen connected to the group's master, even if before a restart
+ * @param hasFollowed the node was ever seen connected to the group's master, even before a restart
  */
 public record ObservedRole(
     Role reported,

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  */
 public record OffsetLog(String stream, List<Sample> samples) {
 
-  /** The master had written this much at that moment. */
+  /** The master's offset at one time. */
   public record Sample(long at, long offset) {}
 
   public static final OffsetLog EMPTY = new OffsetLog("", List.of());
@@ -35,7 +35,7 @@ public record OffsetLog(String stream, List<Sample> samples) {
     return new OffsetLog(master.id(), kept);
   }
 
-  /** The latest moment up to which a replica is known to have all writes; empty if none is kept. */
+  /** The latest time up to which a replica is known to have all writes; empty if unknown. */
   public OptionalLong completeUntil(String replicaStream, long replicaOffset) {
     return samples.stream()
         .filter(sample -> stream.equals(replicaStream) && sample.offset <= replicaOffset)

@@ -3,13 +3,13 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Period;
 import io.sentinelha.core.engine.context.Context;
 
-/** How often things are done, where that follows from how soon a failure must be noticed. */
+/** Computes the ping, hello and reconnect intervals from down-after and the number of nodes. */
 public final class Pace {
 
   private static final long MIN_PING_MILLIS = 10;
   private static final long MIN_RECONNECT_MILLIS = 20;
 
-  /** In so many moments of a period pings are sent. */
+  /** Pings are aligned to this many slots per period. */
   private static final long PINGS_ALIGNED = 4;
 
   private static final int HELLO_MILLIS_FOR_EACH = 10;
@@ -19,12 +19,11 @@ public final class Pace {
   private Pace() {}
 
   /**
-   * Time between pings: the configured period, or a fifth of the time after which silence counts,
-   * whichever is shorter. A node can fall silent right after it answered; the next ping, which is
-   * the first to stay unanswered, must not come late. Where hundreds are pinged, that is most of
-   * the work, and they are pinged up to three quarters of that time apart.
+   * The ping interval: the configured period or a fifth of down-after, whichever is shorter, since
+   * a failure is noticed only from the next ping on. With hundreds of nodes pings are most of the
+   * work, so the interval grows up to three quarters of down-after.
    *
-   * @param count how many there are of the kind that is pinged
+   * @param count the number of nodes of this kind
    */
   public static long ping(Context ctx, long downAfterMillis, int count) {
     long period = ctx.tuning.of(Period.PING_PERIOD);
@@ -33,9 +32,9 @@ public final class Pace {
   }
 
   /**
-   * When to ping after a ping: a period later, or up to a quarter of it earlier, so that links that
-   * were opened at different moments are pinged at the same ones and one look serves many of them.
-   * The moments differ from supervisor to supervisor: not all of them shall notice a death at once.
+   * The time of the next ping: up to a quarter period early, so that links share slots and one
+   * wake-up serves many. Each supervisor has different slots, so they do not all detect a failure
+   * at once.
    */
   static long nextPing(Context ctx, long lastPing, long period) {
     long step = Math.max(1, period / PINGS_ALIGNED);
@@ -44,20 +43,14 @@ public final class Pace {
   }
 
   /**
-   * Time between hellos through a data node. Changes are told at once; what comes between them
-   * keeps up the acquaintance, and makes most of the traffic where hundreds of nodes are watched.
-   *
-   * @param nodes how many there are
+   * The hello interval on a data node. Changes are announced at once, so periodic hellos can slow
+   * down with hundreds of nodes, where they are most of the traffic.
    */
   public static long hello(Context ctx, int nodes) {
     return hello(ctx, nodes, MOST_HELLO_PERIODS);
   }
 
-  /**
-   * Time between hellos to a peer, which hears the same through the data nodes.
-   *
-   * @param primaries about how many it is told
-   */
+  /** The hello interval to a peer, which also receives the hellos through the data nodes. */
   public static long helloToPeer(Context ctx, int primaries) {
     return hello(ctx, primaries, MOST_HELLO_PERIODS_TO_PEERS);
   }
@@ -69,10 +62,9 @@ public final class Pace {
   }
 
   /**
-   * Time between attempts to connect.
+   * The interval between connection attempts.
    *
-   * @param refusedDownAfterMillis after how long of being refused the node counts as down; 0 for
-   *     never
+   * @param refusedDownAfterMillis 0 if refused connections do not mark the node as down
    */
   public static long reconnect(Context ctx, long downAfterMillis, long refusedDownAfterMillis) {
     long period = Math.min(ctx.tuning.of(Period.PING_PERIOD), downAfterMillis / 5);

@@ -1,9 +1,9 @@
 package io.sentinelha.core.engine.model;
 
 /**
- * An operator who waits to hear how many supervisors have taken a pause, or its end.
+ * A pause or resume command whose reply waits for the save and the peers' confirmations.
  *
  * @param version the durable version that contains it
- * @param answerBy when the answer is given, whoever has not been heard by then
+ * @param answerBy when to stop waiting for the peers
  */
 public record PauseRequest(long requestId, long version, long answerBy) {}

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Another supervisor. One link serves all primaries that both watch; what the peer says about each
- * of them is kept in {@link PeerState}s.
+ * Another supervisor. One link serves all masters that both monitor; the state for each master is
+ * in a {@link PeerState}.
  */
 public final class Peer extends Schedulable {
 
@@ -26,13 +26,13 @@ public final class Peer extends Schedulable {
   public final Link link;
   private final Context ctx;
 
-  /** Whether it is one of these supervisors; another one follows Redis Sentinel's rules. */
+  /** Whether it runs Sentinel HA; otherwise it follows Redis Sentinel's rules. */
   public boolean isOurKind;
 
-  /** Whether it said that it knows of no list of voters: it votes for anybody. */
+  /** Whether it reports no member list, and so votes for any candidate. */
   public boolean isPlain;
 
-  /** Whether it said that it cannot vote: it distrusts its clock, or cannot save. */
+  /** Whether it reports that it cannot vote, because of tilt mode or a failing disk. */
   public boolean abstains;
 
   /** The zone in its last INFO; empty if there was none. */
@@ -41,7 +41,7 @@ public final class Peer extends Schedulable {
   private boolean kindAsked;
   private long kindAskedAt = Times.NEVER;
 
-  /** The primaries that this peer is known to watch, by engine id, with its opinion of each. */
+  /** By the id of each master that the peer monitors. */
   private final Map<Long, PeerState> peerStates = new LinkedHashMap<>();
 
   Peer(Context ctx, String runId, Endpoint address) {
@@ -55,7 +55,7 @@ public final class Peer extends Schedulable {
     this.link = new Link(link, Audience.PEER, ctx.now);
   }
 
-  /** Archives a peer without its opinions; when loading, what is given does not matter. */
+  /** Saves or loads a peer without its per-master state; {@code given} is empty when loading. */
   static Peer pass(Context ctx, Archive archive, Optional<Peer> given) {
     String runId = archive.value(String.class, given.map(p -> p.runId).orElse(""));
     Endpoint address =
@@ -85,7 +85,7 @@ public final class Peer extends Schedulable {
     return peerStates.isEmpty();
   }
 
-  /** How many primaries share the link. */
+  /** How many masters share the link. */
   public int references() {
     return peerStates.size();
   }
@@ -103,7 +103,7 @@ public final class Peer extends Schedulable {
     peerStates.values().forEach(PeerState::connectionRenewed);
   }
 
-  /** For how long it may be silent: as long as the least patient of the primaries allows. */
+  /** The shortest down-after of the masters that share the link. */
   public long downAfterMillis() {
     long downAfter = Long.MAX_VALUE;
     for (PeerState peerState : peerStates.values()) {
@@ -112,7 +112,7 @@ public final class Peer extends Schedulable {
     return downAfter;
   }
 
-  /** Asks of which kind it is; one of ours is asked again whether it can vote. */
+  /** Sends INFO once per connection, and periodically to Sentinel HA peers, which may abstain. */
   public void askKind(NextDeadline deadline) {
     long infoPeriod = ctx.tuning.of(Period.INFO_PERIOD);
     boolean mayHaveNews = isOurKind && deadline.due(ctx.now, kindAskedAt + infoPeriod);

@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.context.Times;
 
-/** Whether a peer has confirmed the latest version of something, such as a pause. */
+/** Tracks whether a peer has confirmed the latest pause or list of removals, and when to resend. */
 public final class PeerDelivery {
 
   private static final long RETRY_MILLIS = 5_000;
@@ -12,12 +12,11 @@ public final class PeerDelivery {
   private long told;
   private long toldAt = Times.NEVER;
 
-  /** Whether the peer has taken that order. */
   public boolean hasTaken(long stamp) {
     return taken >= stamp;
   }
 
-  /** When to tell it of that order. */
+  /** When to send this version. */
   public long dueAt(long stamp) {
     return told == stamp && toldAt != Times.NEVER ? toldAt + RETRY_MILLIS : Times.NEVER;
   }
@@ -31,7 +30,7 @@ public final class PeerDelivery {
     taken = Math.max(taken, stamp);
   }
 
-  /** The peer may have been started anew, and is told again. */
+  /** The peer may have restarted, so everything is sent again. */
   void connectionRenewed() {
     taken = 0;
     toldAt = Times.NEVER;

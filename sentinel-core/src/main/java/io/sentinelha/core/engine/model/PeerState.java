@@ -8,13 +8,13 @@ import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.quorum.Epoch;
 import java.util.Optional;
 
-/** What one peer thinks of one primary, and what this supervisor thinks of the peer there. */
+/** The state of one peer for one master: its down report, its vote and the pending query. */
 public final class PeerState {
 
   private final WatchedPrimary primary;
   public final Peer peer;
 
-  /** Whether the peer, judged by this primary's patience, is subjectively down. */
+  /** Since when the peer is subjectively down, by this master's down-after. */
   public long downSince = Times.NEVER;
 
   private boolean saysDown;
@@ -22,7 +22,7 @@ public final class PeerState {
   private Optional<String> votedFor = Optional.empty();
   private Epoch votedIn = Epoch.ZERO;
 
-  /** When the peer became known for this primary. */
+  /** When the peer became known for this master. */
   private long metAt = Times.NEVER;
 
   public long heardAt = Times.NEVER;
@@ -30,12 +30,12 @@ public final class PeerState {
 
   private long askedAt = Times.NEVER;
 
-  /** A moment at which to ask in any case; {@link Times#NEVER} for none. */
+  /** The deadline for the next query; {@link Times#NEVER} for none. */
   private long askBy = Times.NEVER;
 
   private boolean askInFlight;
 
-  /** Whether the question in flight is about an address that the primary has left meanwhile. */
+  /** Whether the query in flight is about a master that has since been replaced. */
   private boolean askedOfFormer;
 
   private long voteAskedIn = -1;
@@ -48,7 +48,7 @@ public final class PeerState {
     this.peer = peer;
   }
 
-  /** An opinion of somebody who becomes known now. */
+  /** The state of a newly discovered peer. */
   static PeerState met(Context ctx, WatchedPrimary primary, Peer peer) {
     PeerState peerState = new PeerState(primary, peer);
     peerState.metAt = ctx.now;
@@ -59,12 +59,12 @@ public final class PeerState {
     return primary;
   }
 
-  /** When the peer last said hello; before its first one, when it became known. */
+  /** When the peer's last hello arrived, or else when it was discovered. */
   public long silentSince() {
     return heardAt == Times.NEVER ? metAt : heardAt;
   }
 
-  /** The peer said hello. */
+  /** A hello arrived from the peer. */
   public void heard(Epoch config, long now) {
     heardAt = now;
     configEpoch = config;
@@ -74,7 +74,7 @@ public final class PeerState {
     return downSince != Times.NEVER;
   }
 
-  /** Whether the peer said lately that the primary is down. */
+  /** Whether the peer recently reported the master as down. */
   public boolean saysDown(long now, long validMillis, NextDeadline deadline) {
     if (!saysDown) {
       return false;
@@ -87,7 +87,7 @@ public final class PeerState {
     return true;
   }
 
-  /** Whether the peer's last word, however old, was that the primary is down. */
+  /** Whether the peer's last answer, however old, was that the master is down. */
   public boolean saidDown() {
     return saysDown;
   }
@@ -100,11 +100,7 @@ public final class PeerState {
     return votedIn;
   }
 
-  /**
-   * The peer answered. A word about the former primary says nothing of the present one.
-   *
-   * @return whether it is about the present primary
-   */
+  /** Applies the peer's answer; returns false and ignores it if it is about a former master. */
   public boolean answered(long now, boolean down) {
     boolean isAboutPresent = !askedOfFormer;
     askEnded();
@@ -130,14 +126,14 @@ public final class PeerState {
   }
 
   /**
-   * Asks the peer about the primary.
+   * Sends the query if it is due.
    *
-   * @param period time since the last question before a new one is put; a first request for a vote
-   *     does not wait
+   * @param period the minimum time between queries; the first vote request of an epoch does not
+   *     wait
    */
   public void ask(Context ctx, long period, Request.IsDown question, NextDeadline deadline) {
     if (askInFlight || !peer.link.canSend(peer.references())) {
-      return; // Looked at again when the answer comes.
+      return; // The answer triggers another evaluation.
     }
     boolean newCandidacy = question.candidate().isPresent() && question.epoch() != voteAskedIn;
     long next = askBy == Times.NEVER ? askedAt + period : Math.min(askBy, askedAt + period);
@@ -154,12 +150,12 @@ public final class PeerState {
     }
   }
 
-  /** The next look asks at once. */
+  /** Makes a query due at once. */
   public void wantAsk() {
     askedAt = Times.NEVER;
   }
 
-  /** Asks at once, or when the last question is as old as {@code spare}. */
+  /** Makes a query due as soon as the last one is {@code spare} milliseconds old. */
   public void wantAsk(long now, long spare) {
     if (Times.passed(now, askedAt, spare)) {
       wantAsk();
@@ -195,7 +191,7 @@ public final class PeerState {
     removals.pass(archive);
   }
 
-  /** The primary moved: what was said about the old one is void. */
+  /** Discards the answers about the former master. */
   void primaryMoved() {
     saysDown = false;
     saidAt = Times.NEVER;

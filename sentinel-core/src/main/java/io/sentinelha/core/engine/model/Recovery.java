@@ -6,16 +6,16 @@ import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
- * Whether a replica that was restarted has again all that it had before. Its primary may have told
- * clients that a write is safe because this replica had it, and then keeps the only copy until the
- * replica has read as far as the primary had written when it came back.
+ * Tracks whether a restarted replica has caught up. The master may have acknowledged a write
+ * because this replica had it, and holds the only copy until the replica reaches the offset that
+ * the master had at the replica's return.
  */
 public final class Recovery {
 
   private static final long NOTHING = -1;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** How far it must get. */
+  /** The offset to reach. */
   private long target = NOTHING;
 
   private long since = Times.NEVER;
@@ -29,7 +29,7 @@ public final class Recovery {
     since = now;
   }
 
-  /** Another primary: what is to be reached is its present offset. */
+  /** After a failover, the target is the new master's current offset. */
   void beginAgain(long now) {
     if (!isOver()) {
       begin(now);
@@ -37,10 +37,10 @@ public final class Recovery {
   }
 
   /**
-   * The primary said how far it is, if it can say that.
+   * Takes the master's offset as the target, if there is none yet.
    *
-   * @param askedAt when it was asked; an earlier offset may be one of before the restart
-   * @return whether this was the first word on what the replica must reach
+   * @param askedAt when INFO was requested; an earlier offset may predate the restart
+   * @return whether the target was set
    */
   public boolean takeTarget(Optional<History> primary, long askedAt) {
     if (target != UNKNOWN || askedAt == Times.NEVER || askedAt < since) {
@@ -50,7 +50,6 @@ public final class Recovery {
     return true;
   }
 
-  /** The replica said how far it has read what the primary writes. */
   public void replicaReported(long offset) {
     if (offset >= target) {
       target = NOTHING;

@@ -2,7 +2,7 @@ package io.sentinelha.core.engine.model;
 
 import io.sentinelha.core.engine.Removal;
 
-/** An operator who waits for the outcome of a removal. */
+/** A removal command whose reply is pending. */
 public sealed interface RemovalRequest
     permits RemovalRequest.LeavingReplicaSet, RemovalRequest.Spreading {
 

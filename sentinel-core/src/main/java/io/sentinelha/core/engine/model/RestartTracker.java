@@ -8,19 +8,19 @@ import io.sentinelha.core.engine.context.Times;
 import java.util.Optional;
 
 /**
- * What a primary had before its process was restarted, so that it is noticed when it comes back
- * with less. Its replicas keep the rest only until they have copied the primary again, which
- * redis-server does within a second or some.
+ * Remembers a master's data from before a restart, to detect that it came back with less. The
+ * replicas keep the missing data only until their next full sync, which redis-server starts within
+ * seconds.
  */
 public final class RestartTracker {
 
-  /** Fewer keys than one in so many are no data that were read from disk. */
+  /** A master with less than 1/n of its former keys is taken not to have loaded its data. */
   private static final long LEAST_SHARE = 2;
 
   private Optional<History> history = Optional.empty();
   private long keys;
 
-  /** Since when the primary serves and has data. */
+  /** Since when the master serves and has data. */
   private long servingSince = Times.NEVER;
 
   /** Whether failovers were paused at some time since the node's last INFO with its data loaded. */
@@ -34,17 +34,17 @@ public final class RestartTracker {
     wasPaused = isPaused;
   }
 
-  /** The primary was restarted; this is what it had said last. */
+  /** The master has restarted; {@code before} still holds its previous INFO. */
   public void begin(DataNode before, NodeInfo now) {
     isFirstReport = true;
     servingSince = Times.NEVER;
     if (!before.role().hasLed()) {
-      return; // It said that as a replica, and may have been promoted after the restart.
+      return; // That INFO was a replica's, and the node may have been promoted after the restart.
     }
     if (now.isLongUp() && !now.isLoading() && now.keys().orElse(0) > 0) {
-      return; // This supervisor was away.
+      return; // The restart was long ago; this supervisor missed it.
     }
-    // Unless it was restarted once more before anybody had copied it.
+    // After a second restart, keep the older history unless a replica has synced in between.
     Optional<String> stream = before.info().history().map(History::id);
     if (history.isEmpty()
         || before.primary.replicas().stream()
@@ -57,10 +57,9 @@ public final class RestartTracker {
     }
   }
 
-  /** The node reported. */
   void reported(DataNode node, long now) {
     if (!node.info().isLoading()) {
-      // An empty master is no restored backup, but a server that has lost its files.
+      // An empty master is not a restored backup: it has lost its files.
       if (wasPaused && isFirstReport && node.info().keys().orElse(0) > 0) {
         over();
       }
@@ -81,7 +80,7 @@ public final class RestartTracker {
     keys = 0;
   }
 
-  /** The stream that the primary wrote before, if a replica has more of it than the primary. */
+  /** The master's history before the restart, if a replica has more of it than the master. */
   public Optional<History> lost(WatchedPrimary primary) {
     DataNode node = primary.node();
     boolean mayTell =
@@ -91,7 +90,7 @@ public final class RestartTracker {
         : Optional.empty();
   }
 
-  /** The stream that the primary wrote before its restart; empty when that is long ago. */
+  /** The master's history before the restart; empty once it has been serving for a while. */
   public Optional<History> before() {
     return history;
   }
@@ -99,7 +98,7 @@ public final class RestartTracker {
   private boolean hasMore(DataNode node, DataNode replica) {
     String stream = history.map(History::id).orElse("");
     History now = node.info().history().orElseThrow();
-    // Once it is down, its next report must not make it well until the replica has reported too.
+    // A master that is down must not count as up just because its INFO is newer than the replica's.
     boolean keepsIt =
         !replica.isDown()
             && replica.link.isOpen()
@@ -117,7 +116,8 @@ public final class RestartTracker {
             .history()
             .filter(h -> (isReplica ? h.id() : h.previousId()).equals(stream))
             .isPresent();
-    // The primary's last report may be seconds old; a replica that is further knows better.
+    // The master's last INFO may be seconds old, so prefer the key count of a replica that is
+    // ahead.
     boolean isFurther = replica.info().offset() >= history.map(History::offset).orElse(0L);
     long had = isFurther ? Math.max(keys, replica.info().keys().orElse(0)) : keys;
     boolean isShorter =

@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Archive;
 import io.sentinelha.core.engine.context.Times;
 
 /**
- * How often a node is told the same thing again. Each order cuts off the node's clients and makes
- * it save its configuration, so one that has no effect is repeated more and more rarely.
+ * Exponential backoff for commands that correct a node's role. Each one disconnects the node's
+ * clients and rewrites its configuration, so an ineffective one must not repeat quickly.
  */
 public final class RetryBackoff {
 
@@ -17,13 +17,12 @@ public final class RetryBackoff {
   private long toldAt = Times.NEVER;
   private int times;
 
-  /** Whether it is time to say it, again or for the first time. */
   public boolean isDue(long now) {
     long pause = FIRST_PAUSE_MILLIS << Math.min(Math.max(0, times - 1), DOUBLINGS);
     return Times.passed(now, toldAt, Math.min(LONGEST_PAUSE_MILLIS, pause));
   }
 
-  /** Since when it has been necessary to say it; from now on, if nobody asked before. */
+  /** Since when the correction has been needed; the first call starts the timer. */
   public long neededSince(long now) {
     neededAt = neededAt == Times.NEVER ? now : neededAt;
     return neededAt;
@@ -34,7 +33,7 @@ public final class RetryBackoff {
     times++;
   }
 
-  /** It was obeyed, or does not matter any more. */
+  /** The role is correct, or no longer matters. */
   public void over() {
     neededAt = Times.NEVER;
     toldAt = Times.NEVER;

@@ -4,13 +4,12 @@ import io.sentinelha.core.engine.Endpoint;
 import java.util.Optional;
 
 /**
- * A planned failover that a majority must agree to, and that takes place without a lost write or
- * not at all.
+ * A switchover in progress: a planned failover that needs a majority and must lose no write.
  *
- * @param requestId who waits for its end; 0 when that was told
- * @param to the replica that was asked for; empty for the best one
- * @param until when writes must go on, be it on the old primary
- * @param millis how long each part may take that cannot be taken back
+ * @param requestId the client that waits for the result; 0 if none does
+ * @param to the requested replica; empty for the best one
+ * @param until when writes must resume, if necessary on the old master
+ * @param millis the time limit of each step that cannot be undone
  */
 public record SwitchoverRequest(long requestId, Optional<Endpoint> to, long until, long millis) {
 

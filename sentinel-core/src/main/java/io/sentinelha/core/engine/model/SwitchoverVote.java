@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.quorum.Epoch;
 
 /**
- * A vote for another supervisor's switchover whose end has not been seen yet.
+ * This supervisor's vote for a peer's switchover whose outcome is not known yet.
  *
- * @param from the primary that is to hand over
+ * @param from the master that is to be replaced
  */
 public record SwitchoverVote(String leader, Epoch epoch, Endpoint from) {}

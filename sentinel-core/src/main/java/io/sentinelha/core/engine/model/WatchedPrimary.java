@@ -28,9 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * One primary under watch with everything that belongs to it: its data nodes, the opinions of
- * peers, votes, and this supervisor's own failover of it. Holds the facts; the rules are in the
- * classes that act on it.
+ * The state of one monitored master and its group: data nodes, peers, votes and this supervisor's
+ * failover. The rules that change it are in the packages {@code watch} and {@code failover}.
  */
 public final class WatchedPrimary extends Schedulable {
 
@@ -45,12 +44,11 @@ public final class WatchedPrimary extends Schedulable {
   /** The durable version that contains {@link #votes}. */
   public long votedVersion;
 
-  /** When the last vote was given, be it to itself. */
+  /** When this supervisor last voted, possibly for itself. */
   public long votedAt = Times.NEVER;
 
   public final Candidacy candidacy = new Candidacy();
 
-  /** Told what is seen and done about failovers. */
   public final FailoverObserver observer;
 
   private final Context ctx;
@@ -63,10 +61,8 @@ public final class WatchedPrimary extends Schedulable {
   private WriteDrain drain = WriteDrain.NONE;
   private Optional<SwitchoverVote> standby = Optional.empty();
 
-  /** The last order of an operator about failovers that begin by themselves. */
   public FailoverPause pause = FailoverPause.NONE;
 
-  /** An operator who waits to hear how far that order has come. */
   public Optional<PauseRequest> pauseRequest = Optional.empty();
 
   public FailbackState failback = FailbackState.NONE;
@@ -80,16 +76,16 @@ public final class WatchedPrimary extends Schedulable {
   /** By the sender's id. */
   public final Map<String, IgnoredHello> ignoredHellos = new LinkedHashMap<>();
 
-  /** When the last failover ended, or was heard of. */
+  /** When the master was last replaced. */
   public long movedAt = Times.NEVER;
 
-  /** Whether it was told that a failover would begin if it might. */
+  /** Whether {@code +failover-held-back} was published for this outage. */
   public boolean isHeldBack;
 
-  /** Until then a switch is not told to those who would misunderstand it. */
+  /** Until then, a new master is not announced where a redis-sentinel would see it. */
   public long quietUntil = Times.NEVER;
 
-  /** The peer that carries out the last failover, as far as it is known. */
+  /** The peer that led the last failover, if known. */
   private Optional<String> conductor = Optional.empty();
 
   private long lookedAt = Times.NEVER;
@@ -97,18 +93,11 @@ public final class WatchedPrimary extends Schedulable {
   public boolean guardUnsatisfied;
   public WriteRefusal writeRefusal = WriteRefusal.NONE;
 
-  // Made when asked for, and kept until something changes.
+  // Caches, cleared on every change.
   private Optional<DurableState.Primary> durable = Optional.empty();
   private Optional<SupervisorView.PrimaryView> view = Optional.empty();
 
-  /**
-   * Begins to watch a primary, without its replicas and peers.
-   *
-   * @param id its number in this engine
-   * @param link the link to it
-   * @param registry where its nodes are entered
-   * @param observers gives it an observer
-   */
+  /** Starts monitoring a master; its replicas and peers are added afterwards. */
   WatchedPrimary(
       Context ctx,
       long id,
@@ -128,7 +117,7 @@ public final class WatchedPrimary extends Schedulable {
     this.node = meet(from.address(), Role.PRIMARY, link);
   }
 
-  /** Makes a node known; news of its link finds it until it is dropped. */
+  /** Creates a node and registers its link. */
   private DataNode meet(Endpoint address, Role assumed, LinkId link) {
     DataNode met = new DataNode(ctx, this, address, assumed, link);
     registry.add(met);
@@ -140,7 +129,7 @@ public final class WatchedPrimary extends Schedulable {
     registry.remove(gone);
   }
 
-  /** Everything but what it was made with, and the opinions. */
+  /** Saves or loads everything but the constructor's arguments and the peer states. */
   void pass(Archive archive) {
     node.pass(archive);
     passReplicas(archive);
@@ -188,7 +177,7 @@ public final class WatchedPrimary extends Schedulable {
     }
   }
 
-  /** Opinions are archived with the peers that have them; here only their order. */
+  /** Peer states are stored with their peers; this stores only their order. */
   void passPeerStates(Archive archive, Function<LinkId, Peer> peers) {
     List<LinkId> order =
         archive.list(LinkId.class, peerStates.values().stream().map(o -> o.peer.link.id).toList());
@@ -200,7 +189,7 @@ public final class WatchedPrimary extends Schedulable {
     }
   }
 
-  // Facts.
+  // Queries.
 
   public DataNode node() {
     return node;
@@ -219,7 +208,7 @@ public final class WatchedPrimary extends Schedulable {
     return address.equals(node.address) || replicas.containsKey(address);
   }
 
-  /** The primary and its replicas. */
+  /** The master and its replicas. */
   public List<DataNode> nodes() {
     List<DataNode> all = new ArrayList<>(1 + replicas.size());
     all.add(node);
@@ -256,7 +245,7 @@ public final class WatchedPrimary extends Schedulable {
     return failover instanceof Failover.Active active ? Optional.of(active) : Optional.empty();
   }
 
-  /** Where the primary is: the promoted replica from the moment its promotion is confirmed. */
+  /** The master's address: that of the promoted replica once its promotion is confirmed. */
   public Endpoint address() {
     return failover instanceof Failover.Reconfiguring r ? r.promoted().address : node.address;
   }
@@ -269,7 +258,7 @@ public final class WatchedPrimary extends Schedulable {
     return objectivelyDownSince != Times.NEVER;
   }
 
-  /** The address by which a node is known among these; itself for a stranger. */
+  /** Maps an address to the one under which the same node is known; others are unchanged. */
   public Endpoint known(Endpoint at) {
     if (ctx.names.isEmpty() || has(at)) {
       return at;
@@ -284,8 +273,8 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * Whether a stranger may have a replica's address: its name is gone, or see {@link
-   * Nodes#servesAnother}. To mend its role would erase the stranger's data.
+   * Whether an unrelated server may have taken a replica's address: its host name no longer
+   * resolves, or see {@link Nodes#servesAnother}. REPLICAOF would erase that server's data.
    */
   public boolean hasLostToAnother(DataNode replica) {
     return !(replica.role().reported() == Role.REPLICA
@@ -293,7 +282,7 @@ public final class WatchedPrimary extends Schedulable {
         && (ctx.names.isGone(replica.address) || registry.servesAnother(replica));
   }
 
-  /** The addresses by which the nodes are known, by where they are. */
+  /** Maps each node's resolved address to the address under which it is known. */
   public Map<Endpoint, Endpoint> places() {
     if (ctx.names.isEmpty()) {
       return Map.of();
@@ -308,7 +297,7 @@ public final class WatchedPrimary extends Schedulable {
     return places;
   }
 
-  /** Everybody who may vote, the dead included. */
+  /** The number of voters, including those that are down. */
   public int voters() {
     return ctx.electorate.map(Electorate::size).orElse(peerStates.size() + 1);
   }
@@ -354,9 +343,9 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * Raises the current epoch, durably, because of this primary.
+   * Raises the current epoch.
    *
-   * @return what to say about it once it is safe
+   * @return the event to publish once the epoch is saved
    */
   public Effect adopt(Epoch epoch) {
     ctx.adopt(epoch);
@@ -369,7 +358,7 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * This supervisor gives its vote, be it to itself.
+   * Records a vote, possibly for this supervisor itself.
    *
    * @return the durable version that contains it
    */
@@ -380,19 +369,19 @@ public final class WatchedPrimary extends Schedulable {
     return votedVersion;
   }
 
-  /** Something that must survive a crash changed. */
+  /** Schedules a save and returns the version that will contain the change. */
   public long touchDurable() {
     durable = Optional.empty();
     return ctx.durability.change();
   }
 
-  /** Somebody was met: it is remembered, but nothing waits for that. */
+  /** Schedules a low-priority save, for which nothing waits. */
   private void changed() {
     durable = Optional.empty();
     ctx.durability.changeAtLeisure();
   }
 
-  /** Adds a replica unless it is known; it is looked at in this same step. */
+  /** Adds a replica unless it is known. */
   public void addReplica(Endpoint address) {
     if (!address.equals(node.address) && !replicas.containsKey(address)) {
       replicas.put(address, meet(address, Role.REPLICA, ctx.newLink()));
@@ -401,8 +390,8 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * Forgets replicas that turned out to be another node, by another name. Not during a failover,
-   * which may have to do with them.
+   * Removes replicas whose address resolves to another known node. Does nothing during a failover,
+   * which may be using them.
    *
    * @param places from {@link #places}
    */
@@ -418,7 +407,7 @@ public final class WatchedPrimary extends Schedulable {
     }
   }
 
-  /** Of two addresses of one process, the one stays that is the primary's or that it lists. */
+  /** If two addresses lead to one process, keeps the one that the master has or lists. */
   public void forgetAliasOf(DataNode reporting) {
     if (activeFailover().isPresent() || drain != WriteDrain.NONE) {
       return;
@@ -457,12 +446,10 @@ public final class WatchedPrimary extends Schedulable {
     touchDurable();
   }
 
-  /**
-   * Forgets what was learnt, and looks anew: replicas, peers, judgements, failover, retry delays.
-   */
+  /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
   public void reset() {
     observer.close("an operator ordered a reset");
-    Endpoint address = address(); // Where clients have been sent is what stays.
+    Endpoint address = address(); // Keep the address that clients were given.
     dropNodes();
     node = meet(address, Role.PRIMARY, ctx.newLink());
     replicas.clear();
@@ -472,8 +459,8 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * The primary is somewhere else now. The nodes and their links stay; the former primary becomes a
-   * replica. Peers stay, with their opinions of the former primary void.
+   * Switches to a new master. The nodes keep their links, the former master becomes a replica, and
+   * the peers' answers about it are discarded.
    */
   public void moveTo(Endpoint to) {
     movedAt = ctx.now;
@@ -505,8 +492,8 @@ public final class WatchedPrimary extends Schedulable {
   }
 
   /**
-   * The primary is somewhere else now, by a failover of that peer. Pointing the replicas at it is
-   * the peer's task, which may take its time: parallel-syncs says how many may be copying at once.
+   * Switches to the master that a peer promoted. That peer reconfigures the replicas, which can
+   * take long because of parallel-syncs.
    */
   public void moveTo(Endpoint to, Peer by) {
     moveTo(to);
@@ -514,19 +501,19 @@ public final class WatchedPrimary extends Schedulable {
     replicas.values().forEach(r -> r.followsSince(ctx.now));
   }
 
-  /** Whether a majority must agree to the failover although it was ordered. */
+  /** Whether even a forced failover needs a majority. */
   public boolean needsVotesWhenOrdered() {
     return failover.switchover().isPresent()
         || settings.isLossless()
         || node.info().report().flatMap(Report::view).isPresent();
   }
 
-  /** Whether the peer that carries out the last failover died, perhaps in the middle of it. */
+  /** Whether the leader of the last failover is down, and so may not have finished it. */
   public boolean isAbandoned() {
     return conductor.flatMap(this::peerState).map(PeerState::isDown).orElse(false);
   }
 
-  /** The primary stays where it is, by a newer configuration than that of the own failover. */
+  /** Keeps the master, because a newer configuration has overridden this supervisor's failover. */
   public void stay() {
     if (failover instanceof Failover.Reconfiguring r) {
       r.promoted().assume(Role.REPLICA, ctx.now);
@@ -552,13 +539,12 @@ public final class WatchedPrimary extends Schedulable {
     candidacy.crisisOver();
   }
 
-  /** Every data node and every peer hears of the present configuration at once. */
+  /** Makes a hello due at once on every node and peer. */
   public void wantHello() {
     nodes().forEach(n -> n.hello.want());
     peerStates.values().forEach(o -> o.hello.want());
   }
 
-  /** Everything that must survive a crash. */
   public DurableState.Primary durable() {
     if (durable.isEmpty()) {
       durable = Optional.of(buildDurable());
@@ -570,7 +556,7 @@ public final class WatchedPrimary extends Schedulable {
     Endpoint address = address();
     List<Endpoint> others = new ArrayList<>();
     for (DataNode replica : replicas.values()) {
-      // The promoted replica is the primary already, and the former primary will be its replica.
+      // The promoted replica is the master already, and the former master will be its replica.
       others.add(replica.address.equals(address) ? node.address : replica.address);
     }
     List<DurableState.Peer> peers =
@@ -589,43 +575,43 @@ public final class WatchedPrimary extends Schedulable {
         removals.all());
   }
 
-  // The regular look.
+  // Scheduling.
 
-  /** Everything is looked at now. */
+  /** Called when the rules begin to evaluate this master. */
   public void looked() {
     lookedAt = ctx.now;
     view = Optional.empty();
   }
 
   /**
-   * Looks at everything in this step, after the event. Where that is much, a look serves the events
-   * of some milliseconds, so that the work grows with the nodes and not with their square.
+   * Schedules an evaluation of the rules in this step. Large groups batch the events of a few
+   * milliseconds, so that the work is not quadratic in the number of nodes.
    */
   public void touch() {
     ctx.timers.setBy(this, Math.max(ctx.now, lookedAt + restMillis()));
   }
 
-  /** How long an event may wait until it is looked at. */
+  /** The minimum time between evaluations that events trigger. */
   public long restMillis() {
     return (replicas.size() + peerStates.size()) / NODES_PER_MILLISECOND;
   }
 
-  /** Looks at everything at this moment, unless something makes it look earlier. */
+  /** Schedules an evaluation at this time at the latest. */
   public void wakeBy(long moment) {
     ctx.timers.setBy(this, moment);
   }
 
-  /** How others are told of an address. */
+  /** The form of an address that clients and peers are given. */
   Endpoint spoken(Endpoint address) {
     return ctx.spoken(address);
   }
 
-  /** Something changed that can be seen but has no consequences. */
+  /** Invalidates the view after a change that affects no decision. */
   public void viewChanged() {
     view = Optional.empty();
   }
 
-  /** The view made last, or a new one if anything was looked at since. */
+  /** The cached view, rebuilt if it was invalidated. */
   public SupervisorView.PrimaryView view(
       Function<WatchedPrimary, SupervisorView.PrimaryView> make) {
     if (view.isEmpty()) {

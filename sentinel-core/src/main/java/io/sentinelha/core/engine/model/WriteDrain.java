@@ -17,14 +17,12 @@ public sealed interface WriteDrain
 
   WriteDrain NONE = new None();
 
-  /** Nothing is going on. */
   record None() implements WriteDrain {}
 
   /**
-   * The primary was asked to pause.
+   * The master was sent CLIENT PAUSE.
    *
-   * @param requestId who waits for the answer whether it can; 0 when the failover takes place in
-   *     any case
+   * @param requestId the client that waits for the result; 0 if the failover proceeds in any case
    */
   record Pausing(DataNode from, long requestId, long since) implements WriteDrain {
     public Transition<CatchingUp> toCatchingUp(boolean must) {
@@ -33,10 +31,10 @@ public sealed interface WriteDrain
   }
 
   /**
-   * Writes wait.
+   * Writes are paused while the replica catches up.
    *
-   * @param goal how far the primary's stream has come; -1 until it has reported again
-   * @param must whether there is no failover unless a replica comes as far
+   * @param goal the master's final offset; -1 until its next INFO
+   * @param must whether the failover is aborted unless a replica reaches that offset
    */
   record CatchingUp(DataNode from, long since, long goal, boolean must) implements WriteDrain {
     public Transition<CatchingUp> withGoal(long offset) {
@@ -55,7 +53,7 @@ public sealed interface WriteDrain
     }
   }
 
-  /** Whether that node must not be told anything that counts as a write: it would not answer. */
+  /** Whether the node is paused, so that a hello would block its connection. */
   static boolean silences(WatchedPrimary primary, DataNode node) {
     WriteDrain stage = primary.drain();
     return (stage instanceof Pausing p && p.from == node)

@@ -3,9 +3,9 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.context.Times;
 
 /**
- * When a replica last applied a write from its master, as far as successive INFO replies show it.
- * The offset alone does not tell, because replication pings and hellos advance it too; nor does the
- * change counter alone, which includes the local writes of a writable replica.
+ * When a replica last applied a write from its master, inferred from successive INFO replies. Both
+ * the offset and the change counter must advance: pings and hellos move the offset too, and a
+ * writable replica's local writes move the counter.
  *
  * @param changes the change counter in the last reply
  * @param sampledAfter the last reply was produced after this moment

@@ -3,7 +3,7 @@ package io.sentinelha.core.engine.model;
 import io.sentinelha.core.engine.context.Times;
 
 /**
- * A guarded master's state without replicas. Each moment may be {@link Times#NEVER}.
+ * Tracks since when a guarded master has refused writes. Each time may be {@link Times#NEVER}.
  *
  * @param since since when the master has had no good replica, and so has refused all writes
  * @param isolatedSince since when healthy replicas have been unable to replicate from it

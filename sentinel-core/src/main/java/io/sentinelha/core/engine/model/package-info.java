@@ -1,7 +1,6 @@
 /**
- * What one engine knows: the primaries that it watches, their data nodes, its peers and what they
- * say, its links to all of them, and the stage of each failover. Holds facts; the rules that act on
- * them are in the packages above.
+ * The engine's state: the monitored masters, their data nodes, the peers, the links to them and the
+ * stage of each failover. The rules that act on it are in {@code watch} and {@code failover}.
  */
 @NullMarked
 package io.sentinelha.core.engine.model;

@@ -19,16 +19,19 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.DownCount;
 import java.util.Optional;
 
-/** Who is down: in this supervisor's own eyes, and, for a primary, in those of enough others. */
+/**
+ * Failure detection: marks nodes and peers as subjectively down, and a master as objectively down
+ * once the quorum agrees.
+ */
 public final class DownDetection {
 
-  /** A peer's word is believed for this many ask periods. */
+  /** A peer's down report is valid for this many ask periods. */
   private static final int WORD_VALID_PERIODS = 5;
 
   private static final int INFOS_AS_REPLICA = 2;
   private static final int MOST_ASKED_EARLY = 100;
 
-  /** A node that was seen as a primary says so twice before it is believed that it is none now. */
+  /** A confirmed master must report the replica role twice, and this long, before it is down. */
   private static final long ROLE_CONFIRMED_MILLIS = 1_000;
 
   private DownDetection() {}
@@ -49,7 +52,7 @@ public final class DownDetection {
     boolean down = cause.isPresent();
     if (down && !node.isDown()) {
       node.wentDown(ctx.now);
-      if (cause.get() == Cause.ISOLATED) { // It answers pings, so +sdown alone would puzzle.
+      if (cause.get() == Cause.ISOLATED) { // Explains +sdown for a master that answers pings.
         ctx.announce(Notices.primary(Level.WARNING, "+master-isolated", primary));
       }
       ctx.announce(Notices.node(Level.WARNING, "+sdown", primary, node));
@@ -69,8 +72,8 @@ public final class DownDetection {
   }
 
   /**
-   * Everybody is asked at once, and the replicas report, so that a choice is made on fresh data.
-   * Hundreds report to candidates only: they would keep everybody from agreeing.
+   * Queries the peers at once and refreshes the replicas' INFO for the selection. With hundreds of
+   * replicas only a candidate does that, or the traffic would delay the agreement.
    */
   private static void onPrimaryDown(WatchedPrimary primary) {
     primary.peerStates().forEach(PeerState::wantAsk);
@@ -92,8 +95,7 @@ public final class DownDetection {
     if (isRefused(node, settings)) {
       return Optional.of(Cause.REFUSED);
     }
-    boolean isReplaced = // It was told to follow, and does.
-        primary.failover() instanceof Failover.Reconfiguring;
+    boolean isReplaced = primary.failover() instanceof Failover.Reconfiguring;
     if (!isReplaced && actsAsReplica(ctx, node, downAfter, deadline)) {
       return Optional.of(Cause.ACTS_AS_REPLICA);
     }
@@ -109,8 +111,8 @@ public final class DownDetection {
   }
 
   /**
-   * Whether nothing was heard for so long, not counting what was not listened to. Who was found
-   * silent stays so until it is heard, however busy this supervisor is then.
+   * Whether a valid reply is overdue, not counting this supervisor's own lag. A node that is down
+   * stays down until it replies, whatever the lag.
    */
   private static boolean isSilent(
       Context ctx, Link link, long downAfter, boolean wasDown, NextDeadline deadline) {
@@ -132,9 +134,9 @@ public final class DownDetection {
   }
 
   /**
-   * Whether somebody has made the primary a replica. One that this supervisor has seen as a primary
-   * is believed soon, since nobody can write meanwhile. Another may be one that its own
-   * configuration names wrongly, and is given the time to hear of a newer one.
+   * Whether the master has been turned into a replica. If it was seen as a master, this is accepted
+   * quickly, since writes fail meanwhile. Otherwise the configuration may be outdated, so there is
+   * time for a newer one to arrive.
    */
   private static boolean actsAsReplica(
       Context ctx, DataNode node, long downAfter, NextDeadline deadline) {
@@ -151,10 +153,9 @@ public final class DownDetection {
   }
 
   /**
-   * Whether the primary came back without data that the replicas have: every replica that can be
-   * reached keeps its data rather than follow it, or one of them knows that it lost writes since it
-   * last followed. They say so until they follow it again, or are told to by an operator who means
-   * it.
+   * Whether the master restarted without data that its replicas have: all reachable replicas refuse
+   * to sync from an empty master, or one reports that the master lost writes. They report this
+   * until they sync again or an operator sends REPLICAOF.
    */
   private static boolean cameBackEmpty(WatchedPrimary primary) {
     if (primary.replicas().stream().anyMatch(replica -> keepsMoreThan(primary, replica))) {
@@ -173,7 +174,7 @@ public final class DownDetection {
         refused = true;
       }
     }
-    // A replica that was away may still tell of a refusal of long ago.
+    // A replica that was unreachable may still report an old refusal.
     return refused
         && !(primary.node().info().isLongUp() && primary.node().info().keys().orElse(0) > 0);
   }

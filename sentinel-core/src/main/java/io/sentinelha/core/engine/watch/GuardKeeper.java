@@ -14,8 +14,8 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.List;
 
 /**
- * Keeps the guard on a primary: reads its min-replicas settings every second, mends what somebody
- * changed, and tells when too few replicas keep up, which is when the primary refuses writes.
+ * Enforces the guard: reads the master's min-replicas settings every second, corrects them, and
+ * publishes an event when the master refuses writes for lack of good replicas.
  */
 public final class GuardKeeper {
 
@@ -49,7 +49,7 @@ public final class GuardKeeper {
                 && !primary.hasLostToAnother(node));
   }
 
-  /** The primary said what its settings are. */
+  /** Corrects the settings that a node has reported, if they differ from the guard. */
   public static void read(Context ctx, WatchedPrimary primary, DataNode node, Guard found) {
     Guard wanted = primary.settings.enforcedGuard();
     if (!applies(primary, node) || wanted.isMetBy(found) || ctx.tilt.isActive()) {
@@ -57,7 +57,7 @@ public final class GuardKeeper {
     }
     if (node.guardPoll().fixedAt() != Times.NEVER
         && ctx.now < node.guardPoll().fixedAt() + PERIOD_MILLIS) {
-      return; // It did not take. Once more, but not at every answer.
+      return; // The last correction had no effect; retry at most once per period.
     }
     node.link.send(ctx, new Request.SetGuard(wanted), primary.settings.renamedCommands());
     node.guardFixed(ctx.now);
@@ -77,7 +77,7 @@ public final class GuardKeeper {
     ctx.announce(Notices.node(Level.WARNING, "+guard-fix", primary, node, change));
   }
 
-  /** The primary reported how many of its replicas keep up. */
+  /** Applies the number of good replicas in the master's INFO. */
   static void reported(Context ctx, WatchedPrimary primary) {
     DataNode node = primary.node();
     Guard guard = primary.settings.enforcedGuard();

@@ -19,28 +19,25 @@ import io.sentinelha.core.engine.model.WriteDrain;
 import java.util.Map;
 import java.util.Optional;
 
-/** The traffic that goes on all the time: connections, pings, reports, hellos. */
+/** Maintains the connections to nodes and peers, and sends the periodic PING, INFO and hellos. */
 public final class Heartbeats {
 
   private static final long INFO_URGENT_MILLIS = 1_000;
   private static final long INFO_RECONFIGURING_MILLIS = 100;
   private static final long INFO_PROMOTING_MILLIS = 15;
 
-  /** For how long after it is told a switch may not have been heard everywhere. */
+  /** How long a newly announced master may still be unknown to some supervisors. */
   private static final long UNHEARD_MILLIS = 1_000;
 
   private final Context ctx;
   private final Nodes nodes;
 
-  /**
-   * @param nodes those of all primaries
-   */
   public Heartbeats(Context ctx, Nodes nodes) {
     this.ctx = ctx;
     this.nodes = nodes;
   }
 
-  /** What is due between this supervisor and a peer. */
+  /** Connects to and pings a peer. */
   public void run(Peer peer, NextDeadline deadline) {
     long downAfter = peer.downAfterMillis();
     peer.link.maintain(
@@ -51,13 +48,13 @@ public final class Heartbeats {
             Map.of(),
             downAfter,
             Pace.reconnect(ctx, downAfter, 0),
-            0), // It has no subscription.
+            0), // Peers have no subscription.
         deadline);
     peer.link.ping(ctx, Pace.ping(ctx, downAfter, nodes.count()), peer.references(), deadline);
     peer.askKind(deadline);
   }
 
-  /** What is due between this supervisor and the nodes of a primary, and hellos about it. */
+  /** Connects to and polls a master's nodes, and sends the hellos about it. */
   public void run(WatchedPrimary primary, NextDeadline deadline) {
     PrimarySettings settings = primary.settings;
     long downAfter = settings.downAfterMillis();
@@ -77,7 +74,7 @@ public final class Heartbeats {
               Pace.reconnect(ctx, downAfter, refused),
               Pace.hello(ctx, nodes.count())),
           deadline);
-      // The report goes first: a ping is answered at any time, a report may decide something.
+      // INFO goes before PING, because a decision may be waiting for it.
       node.askInfo(ctx, infoPeriod(primary, node), settings, deadline);
       boolean takesNone =
           WriteDrain.silences(primary, node) || node.pausedUntil() > ctx.now || node.blocksHellos();
@@ -93,10 +90,7 @@ public final class Heartbeats {
     }
   }
 
-  /**
-   * Publishes a hello when it is time to, or a little earlier in place of a ping that is due: its
-   * answer is a sign of life, too.
-   */
+  /** Publishes a hello if it is due, or slightly early in place of a ping, saving a request. */
   private void sayHello(DataNode node, HelloWriter hello, long pingPeriod, NextDeadline deadline) {
     if (!node.hello.isFree() || !node.link.canSend(1)) {
       return;
@@ -104,7 +98,7 @@ public final class Heartbeats {
     boolean instead =
         node.hello.dueAt() <= ctx.now + pingPeriod && node.link.isNextPingDue(ctx, pingPeriod);
     if (instead || deadline.due(ctx.now, node.hello.dueAt())) {
-      if (Pace.hello(ctx, nodes.count()) > pingPeriod) { // Else no ping would ever be sent.
+      if (Pace.hello(ctx, nodes.count()) > pingPeriod) { // Otherwise no ping would ever be sent.
         node.link.asksLikePing(ctx);
       }
       node.hello.sent();
@@ -124,7 +118,7 @@ public final class Heartbeats {
   private long infoPeriod(WatchedPrimary primary, DataNode node) {
     long usual = ctx.tuning.of(Period.INFO_PERIOD);
     if (primary.drain() instanceof WriteDrain.CatchingUp) {
-      return INFO_PROMOTING_MILLIS; // Writes wait meanwhile.
+      return INFO_PROMOTING_MILLIS; // Writes are paused meanwhile.
     }
     if (primary.failover() instanceof Failover.AwaitingPromotion a && a.chosen() == node) {
       return INFO_PROMOTING_MILLIS;
@@ -133,7 +127,8 @@ public final class Heartbeats {
       boolean wasToldNow =
           primary.quietUntil != Times.NEVER && ctx.now < primary.quietUntil + UNHEARD_MILLIS;
       if (wasToldNow) {
-        return INFO_RECONFIGURING_MILLIS; // Who has not heard of the switch may undo it.
+        // A redis-sentinel may undo a switch that it has not seen.
+        return INFO_RECONFIGURING_MILLIS;
       }
       boolean urgent =
           primary.settings.enforcedGuard().isOn() || node.role().reported() == Role.REPLICA;

@@ -28,13 +28,13 @@ final class HelloFilter {
    * Why a hello must be ignored; empty if it counts.
    *
    * @param since since when the sender's hellos have been ignored; now for the first one
-   * @param isDirect whether the sender has just sent it to this supervisor, and not through a node
+   * @param isDirect whether the hello came from the sender itself, and not through a node
    */
   static Optional<Reason> objection(
       Context ctx, WatchedPrimary primary, Hello hello, long since, boolean isDirect) {
     boolean isNewer = hello.configEpoch() > primary.configEpoch.value();
     if ((!isNewer || !hello.primary().isReachable()) && isKnown(ctx, primary, hello)) {
-      return Optional.empty(); // It moves nothing, and the sender must be able to catch up.
+      return Optional.empty(); // It changes no address, and the sender must be able to catch up.
     }
     if (!isRelated(ctx, primary, hello, since, isDirect)) {
       return Optional.of(Reason.UNRELATED);
@@ -69,8 +69,8 @@ final class HelloFilter {
             .anyMatch(r -> replicatesFrom(ctx, r, named) && continuesHistory(r, primary.node()))) {
       return true;
     }
-    // After a full sync, or several failovers, no replication ID links the named server to this
-    // group. Then it depends on who names it, and on whether the group still works without it.
+    // After a full sync or several failovers, no replication ID links the named server to this
+    // group. Then the sender decides, and whether the group's own master is still reachable.
     if (isKnown(ctx, primary, hello) && mayMove(ctx, hello)) {
       long switchoverTakes = ctx.tuning.of(Period.INFO_PERIOD);
       return isNamedByMostPeers(ctx, primary, hello)
@@ -109,8 +109,8 @@ final class HelloFilter {
   }
 
   /**
-   * Whether a node is unreachable, and has not replied after a moment. If it went on serving while
-   * the sender named another master, its later failure does not make the sender right.
+   * Whether a node is unreachable and has not replied since the given time. If it kept serving
+   * while the sender named another master, its later failure does not make the sender right.
    */
   private static boolean isGoneSince(Context ctx, DataNode node, long moment) {
     boolean isGone = node.isDown() || (!node.link.isOpen() && node.link.silence(ctx.now) > 0);

@@ -23,15 +23,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes in hellos: who else watches a primary, which epoch the group is in, and where the primary
- * is according to a newer configuration. Only a strictly higher configuration epoch moves a
- * primary, and only if {@link HelloFilter} finds that the hello is about this group.
+ * Processes hellos, which reveal peers, newer epochs and newer master addresses. Only a strictly
+ * higher configuration epoch changes the master, and only if {@link HelloFilter} finds that the
+ * hello is about this group.
  *
  * @see "Redis Sentinel's rules: sentinelProcessHelloMessage"
  */
 public final class HelloHandler {
 
-  /** Any client that may publish can make up senders. */
+  /** A limit is needed because any client that may publish can make up senders. */
   private static final int MOST_IGNORED = 16;
 
   /** How long the nodes have to reply to INFO before a hello is logged as ignored. */
@@ -49,7 +49,7 @@ public final class HelloHandler {
   }
 
   /**
-   * Takes in one hello.
+   * Processes one hello.
    *
    * @param isDirect whether it came from the sender itself, and not through a node's channel
    */
@@ -75,7 +75,7 @@ public final class HelloHandler {
     }
   }
 
-  /** Whoever copies a configuration with the id in it has two supervisors that count as one. */
+  /** Warns if another supervisor uses this one's id, as after copying a configuration file. */
   private void namesakeOrEcho(Endpoint from) {
     if (!ctx.ownAddresses.isEmpty()
         && !ctx.ownAddresses.contains(from)
@@ -116,7 +116,7 @@ public final class HelloHandler {
     }
   }
 
-  /** Judges the ignored hellos again, by what the nodes and the other peers have said since. */
+  /** Checks the ignored hellos again, against newer INFO replies and hellos. */
   public void review(WatchedPrimary primary, NextDeadline deadline) {
     if (primary.ignoredHellos.isEmpty()) {
       return;
@@ -172,7 +172,7 @@ public final class HelloHandler {
     return peerState;
   }
 
-  /** Finds the sender among those that watch the primary, or makes its acquaintance. */
+  /** Finds the sender among the master's peers, or adds it. */
   private PeerState meet(WatchedPrimary primary, Hello hello) {
     Optional<PeerState> known = primary.peerState(hello.runId());
     if (known.isPresent() && known.get().peer.address.equals(hello.from())) {
@@ -198,12 +198,12 @@ public final class HelloHandler {
     } else {
       ctx.announce(Notices.peer(Level.NOTICE, "+sentinel", primary, peerState.peer));
     }
-    // The newcomer hears of us now, not at the next turn.
+    // Send the new peer a hello at once.
     peerState.hello.want();
     return peerState;
   }
 
-  /** Two supervisors cannot have one address: the one that was known there is gone. */
+  /** Forgets a peer whose address now belongs to another supervisor. */
   private void takeAddressFromOthers(WatchedPrimary primary, Endpoint address) {
     Optional<PeerState> other =
         primary.peerStates().stream()
@@ -237,9 +237,9 @@ public final class HelloHandler {
   }
 
   /**
-   * The primary is where it was before this supervisor's own failover, but by a newer
-   * configuration: others have failed over away from it and back again. The own failover belongs to
-   * the past, and what it would make would carry the newer epoch.
+   * Handles a newer configuration that names the current master. If this supervisor is failing it
+   * over, peers have failed over and back meanwhile; its own failover is obsolete and must end, or
+   * its result would carry the newer epoch.
    */
   private void stay(WatchedPrimary primary, Peer from, Epoch config) {
     boolean outdated =

@@ -10,8 +10,8 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import java.util.Optional;
 
 /**
- * Writes hellos about one primary. They say what is on disk, not what is merely known: a
- * configuration that a crash could take back is not told to anybody.
+ * Builds the hellos about one master from the saved state, so that no configuration is announced
+ * that a crash could undo.
  */
 final class HelloWriter {
 
@@ -25,7 +25,7 @@ final class HelloWriter {
     this.saved = saved;
   }
 
-  /** Empty until the primary itself is on disk, and for one that has no vote: it is not counted. */
+  /** Empty until the master is saved, and on a non-voter, which peers must not count. */
   static Optional<HelloWriter> of(Context ctx, WatchedPrimary primary) {
     if (!ctx.isVoter(ctx.myId)) {
       return Optional.empty();
@@ -35,7 +35,7 @@ final class HelloWriter {
         .map(saved -> new HelloWriter(ctx, primary.id, saved));
   }
 
-  /** A hello for the other end of a link: behind each one our own address may be another. */
+  /** The hello for one link; the local address can differ between links. */
   Request.Hello to(Link link) {
     DurableState.Identity me = ctx.identity;
     String host = me.announceIp().isEmpty() ? link.localHost() : me.announceIp();

@@ -3,10 +3,10 @@ package io.sentinelha.core.engine.watch;
 import io.sentinelha.core.engine.context.Times;
 
 /**
- * When a switch can be told to supervisors that follow Redis Sentinel's rules. They try to connect
- * once a second, counted from the moment at which the connection to the former primary broke, and
- * take a new primary for dead that they did not reach within down-after. With a short down-after
- * that happens whenever they hear of it right after an attempt.
+ * Chooses when to announce a new master to redis-sentinels. They reconnect once a second, counted
+ * from the loss of the former master, and mark a new master as down unless they reach it within
+ * down-after. With a short down-after, that happens if the announcement comes just after an
+ * attempt.
  *
  * @see "Redis' sentinel.c: sentinelReconnectInstance, sentinelResetMasterAndChangeAddress"
  */
@@ -14,7 +14,7 @@ public final class RedisRhythm {
 
   private static final long ATTEMPTS_MILLIS = 1_000;
 
-  /** They look at their links this often, so each attempt may be later by so much. */
+  /** Their timer period, by which each attempt can be late. */
   private static final long TICK_MILLIS = 100;
 
   private static final long MARGIN_MILLIS = 20;
@@ -22,10 +22,10 @@ public final class RedisRhythm {
   private RedisRhythm() {}
 
   /**
-   * The next moment at which the news leaves them time enough; the present one when no later one is
-   * better.
+   * The next time that leaves them enough time to connect; {@code now} if waiting does not help.
    *
-   * @param brokenAt when the connections to the former primary broke; {@link Times#NEVER} if not
+   * @param brokenAt when the connection to the former master broke; {@link Times#NEVER} if it did
+   *     not
    */
   public static long nextGoodMoment(long now, long brokenAt, long downAfterMillis) {
     long longestWait = ATTEMPTS_MILLIS + TICK_MILLIS;

@@ -22,22 +22,25 @@ import io.sentinelha.quorum.view.Member;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes in what data nodes report in INFO, and mends roles that contradict the configuration. */
+/**
+ * Processes INFO replies: detects restarts, discovers replicas, and corrects roles that contradict
+ * the configuration.
+ */
 public final class Reports {
 
   private static final int HELLOS_BEFORE_MENDING = 4;
   private static final int INFOS_WHILE_SANE = 2;
 
-  /** A first report this soon after being down tells in what role the node came back. */
+  /** An INFO this soon after an outage shows the role in which the node came back. */
   private static final long RETURNED_MILLIS = 1_000;
 
   /**
-   * A leader polls the replica that it promotes at least once a second and tells everybody at once;
-   * a hello this much younger than a claim would know of a promotion.
+   * A leader polls the chosen replica at least once a second and announces a promotion at once, so
+   * a hello this long after a role change would reflect it.
    */
   private static final long PROMOTION_WOULD_BE_KNOWN_MILLIS = 1_500;
 
-  /** A node that was told says so in its next report, which everybody has by then. */
+  /** The stagger between supervisors: by then all have seen the effect of a correction. */
   private static final long TURN_MILLIS = 1_500;
 
   private Reports() {}
@@ -48,7 +51,8 @@ public final class Reports {
       takeReplicas(ctx, primary, info);
     }
     if (ctx.names.isGone(node.address)) {
-      ctx.lookUp(node.address.host(), primary.name); // It answers, so the name may be back.
+      // The node answers, so its name may resolve again.
+      ctx.lookUp(node.address.host(), primary.name);
     }
     node.reported(info, ctx.now);
     takeProgress(primary, node);
@@ -66,7 +70,7 @@ public final class Reports {
       act(ctx, primary, node);
     }
     if (node.blocksHellos() && !node.hello.isFree()) {
-      node.link.closeAll(ctx); // Every command behind that hello would wait, FAILOVER ABORT too.
+      node.link.closeAll(ctx); // The hello blocks all later commands, even FAILOVER ABORT.
     }
     primary.forgetAliasOf(node);
   }
@@ -81,7 +85,7 @@ public final class Reports {
     node.restartedAt(primary.settings.rebootDownAfterMillis() > 0 ? ctx.now : Times.NEVER);
     if (node == primary.node()) {
       node.restartTracker.begin(node, info);
-      // The replicas know whether it has come back with all its data.
+      // The replicas' INFO shows whether the master has lost data.
       primary.replicas().forEach(DataNode::wantInfo);
     } else {
       node.recovery.begin(ctx.now);
@@ -121,7 +125,7 @@ public final class Reports {
     }
   }
 
-  /** Who was restarted has caught up when it has what the primary had when it came back. */
+  /** A restarted replica has caught up when it reaches the master's offset at its return. */
   private static void takeProgress(WatchedPrimary primary, DataNode node) {
     DataNode leading = primary.node();
     if (node == leading) {
@@ -166,7 +170,7 @@ public final class Reports {
       return;
     }
     if (ServerViews.isManaged(primary) && !(primary.failover() instanceof Reconfiguring)) {
-      return; // ViewUpkeep corrects the roles.
+      return; // In a lossless group, LosslessMaintenance corrects the roles.
     }
     if (node == primary.node() || node.isDetached(ctx.now)) {
       StaleMasterPause.lower(ctx, primary, node);
@@ -187,7 +191,7 @@ public final class Reports {
     }
   }
 
-  /** A replica that claims to be a primary without our doing is made a replica again. */
+  /** Turns a replica that unexpectedly reports the master role back into a replica. */
   private static void demote(Context ctx, WatchedPrimary primary, DataNode node) {
     long usualWait = HELLOS_BEFORE_MENDING * ctx.tuning.of(Period.PUBLISH_PERIOD);
     long claimedFor = ctx.now - node.role().since();
@@ -207,9 +211,9 @@ public final class Reports {
   }
 
   /**
-   * Whether the node was down, came back as a primary, and a majority of all supervisors has said
-   * since that the present configuration is the newest they know. Then the claim is no promotion
-   * that we have yet to hear of, and two primaries need not take writes for the usual wait.
+   * Whether the node came back from an outage as a master, and a majority has since confirmed the
+   * current configuration. It then cannot be an unannounced promotion, so the usual wait is skipped
+   * to end the split brain sooner.
    */
   private static boolean cameBackOutdated(WatchedPrimary primary, DataNode node) {
     int confirming = 1;
@@ -226,8 +230,8 @@ public final class Reports {
   }
 
   /**
-   * A replica that follows somebody else for long is pointed at the primary; soon, if whoever
-   * should have done it is dead, or came too early for its fence.
+   * Reconfigures a replica that has replicated from the wrong master for a failover timeout; sooner
+   * if the leader is down or an old fence was left behind.
    */
   private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
     Optional<Endpoint> wanted = Optional.of(primary.node().address);
@@ -254,10 +258,7 @@ public final class Reports {
         && node.link.canSend(1);
   }
 
-  /**
-   * Whether it is for this supervisor to mend the role of a node, which can be told. All see what
-   * is wrong, and one order is enough: the others leave it the time to have an effect.
-   */
+  /** Staggers role corrections by supervisor id, since one REPLICAOF is enough. */
   private static boolean isMyTurn(Context ctx, WatchedPrimary primary, DataNode node) {
     long before =
         primary.peerStates().stream()
@@ -269,8 +270,8 @@ public final class Reports {
   }
 
   /**
-   * Whether this supervisor has lately voted in an epoch of which it has heard no outcome. Whoever
-   * was elected may have promoted the very node that seems to claim the role without right.
+   * Whether this supervisor recently voted and has not learned the result. The winner may have
+   * promoted the node that seems to have the wrong role.
    */
   private static boolean expectsSwitch(Context ctx, WatchedPrimary primary) {
     long promotionTakes = HELLOS_BEFORE_MENDING * ctx.tuning.of(Period.PUBLISH_PERIOD);

@@ -11,9 +11,8 @@ import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 
 /**
- * Keeps writes from a former primary that comes back. It will follow the present one, and throw
- * away what it took meanwhile; that order waits until a majority has confirmed the configuration,
- * but the writes do not.
+ * Pauses writes on a former master that comes back. Those writes would be lost when it becomes a
+ * replica, and REPLICAOF must wait longer for a majority to confirm the configuration.
  */
 final class StaleMasterPause {
 
@@ -21,13 +20,13 @@ final class StaleMasterPause {
 
   private StaleMasterPause() {}
 
-  /** A node that is to be a replica says that it is a primary. */
+  /** Starts or renews the pause on a replica that reports the master role. */
   static void raise(Context ctx, WatchedPrimary primary, DataNode node) {
     boolean due = Times.passed(ctx.now, node.pausedUntil() - PAUSE_MILLIS, PAUSE_MILLIS / 2);
     if (due && isOutdated(ctx, primary, node) && node.link.canSend(1)) {
       boolean isFirst = node.pausedUntil() == Times.NEVER;
       node.pauseUntil(ctx.now + PAUSE_MILLIS);
-      boolean cuts = isFirst && comesFirst(ctx, primary); // Once, not by everybody.
+      boolean cuts = isFirst && comesFirst(ctx, primary); // Disconnect its clients only once.
       node.link.send(
           ctx, new Request.PauseWrites(PAUSE_MILLIS, cuts), primary.settings.renamedCommands());
       if (isFirst) {
@@ -37,9 +36,8 @@ final class StaleMasterPause {
   }
 
   /**
-   * Whether it came back as what it was before others took its place. Who was cut off itself may be
-   * the one who is outdated: so a majority must have said since the node was lost that the present
-   * configuration is the newest.
+   * Whether the node came back as a stale master. This supervisor may itself have been partitioned,
+   * so a majority must have confirmed the configuration since the node went down.
    */
   private static boolean isOutdated(Context ctx, WatchedPrimary primary, DataNode node) {
     if (!node.role().returnedInRole()
@@ -66,7 +64,7 @@ final class StaleMasterPause {
         .noneMatch(id -> id.compareTo(ctx.myId) < 0);
   }
 
-  /** It follows, or is the primary after all. */
+  /** Ends the pause: the node is a replica now, or is the master after all. */
   static void lower(Context ctx, WatchedPrimary primary, DataNode node) {
     if (node.pausedUntil() != Times.NEVER && node.link.canSend(1)) {
       node.pauseUntil(Times.NEVER);

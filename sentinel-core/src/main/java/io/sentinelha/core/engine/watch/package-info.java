@@ -1,6 +1,6 @@
 /**
- * The rules of watching: who is down, what nodes report, what peers say, and the traffic that goes
- * on all the time. Mends what contradicts the configuration.
+ * The monitoring rules: heartbeats, failure detection, and the processing of INFO replies and
+ * hellos. They also correct roles and settings that contradict the configuration.
  */
 @NullMarked
 package io.sentinelha.core.engine.watch;
