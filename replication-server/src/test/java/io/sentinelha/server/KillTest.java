@@ -52,6 +52,7 @@ final class KillTest {
     final AtomicLong sent = new AtomicLong();
     final AtomicLong answered = new AtomicLong();
     final AtomicBoolean wrong = new AtomicBoolean();
+    final AtomicBoolean disconnected = new AtomicBoolean();
     private final int port;
 
     Writer(String key, long from, int port) {
@@ -74,7 +75,7 @@ final class KillTest {
           answered.set(next);
         }
       } catch (IOException e) {
-        assertThat(e).isNotNull(); // It was killed.
+        disconnected.set(true);
       }
     }
   }
@@ -113,6 +114,9 @@ final class KillTest {
         if (!window.isZero()) {
           await().pollDelay(window).until(() -> true);
         }
+        assertThat(writers)
+            .as("writers before the kill, seed %s, round %s", SEED, round)
+            .noneMatch(writer -> writer.disconnected.get());
       }
       for (int i = 0; i < WRITERS; i++) {
         writers.get(i).join();

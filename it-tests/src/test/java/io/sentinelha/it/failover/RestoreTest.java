@@ -93,7 +93,8 @@ final class RestoreTest {
   private static String call(ProcessGroup group, ServerProcess server, String... words)
       throws IOException {
     try (RespClient client = group.serverAt(server.port)) {
-      return RespClient.text(client.call(words));
+      client.send(words);
+      return RespClient.text(client.receive(PATIENCE_MILLIS)); // SAVE waits for the disk.
     }
   }
 

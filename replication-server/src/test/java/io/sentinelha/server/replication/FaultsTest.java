@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.server.rdb.DumpBytes;
 import io.sentinelha.testkit.Slow;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -98,11 +99,7 @@ final class FaultsTest {
     byte[] dump = dump("bad!");
     byte[] longer = java.util.Arrays.copyOf(dump, 20 << 20);
     master.send("+FULLRESYNC " + OTHER_ID + " 5\r\n$" + (1L << 40) + "\r\n");
-    try {
-      master.send(longer);
-    } catch (SocketException e) {
-      assertThat(e).isNotNull(); // It has had enough.
-    }
+    assertReplicaDisconnectsOn(longer);
     assertNothingIsLost();
   }
 
@@ -141,13 +138,17 @@ final class FaultsTest {
   @Test
   void aLineWithoutEndEndsTheAttempt() throws Exception {
     master.cut().accept().greet();
+    assertReplicaDisconnectsOn("+".repeat(1 << 20).getBytes(StandardCharsets.US_ASCII));
+    assertNothingIsLost();
+  }
+
+  private void assertReplicaDisconnectsOn(byte[] bytes) throws Exception {
     try {
-      master.send("+".repeat(1 << 20));
+      master.send(bytes);
     } catch (SocketException e) {
-      assertThat(e).isNotNull(); // It has had enough.
+      // The replica may disconnect before all bytes are sent.
     }
     assertThat(master.isClosed()).isTrue();
-    assertNothingIsLost();
   }
 
   @Test
