@@ -34,8 +34,13 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- One fixed instant in every archive entry: the same sources give the same bytes. -->
+    <!-- A fixed timestamp for all archive entries makes the build reproducible. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- The JUnit tags of each test tier (docs/testing.md). Without -Dtier, all tests run. -->
+    <second-tier.tags>slow | redis | linux</second-tier.tags>
+    <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
+    <jit.test.args/>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -237,7 +242,7 @@
               <arg>-Xlint:all,-processing</arg>
               <arg>-Werror</arg>
               <arg>-parameters</arg>
-              <!-- Otherwise each "+" of strings makes classes when it first runs, while clients wait. -->
+              <!-- Otherwise each string concatenation generates classes on first use, while clients wait. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -247,7 +252,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.test.args} -XX:+UseSerialGC</argLine>
+            <argLine>${jvm.test.args} ${jit.test.args} -XX:+UseSerialGC</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -293,7 +298,34 @@
 
   <profiles>
     <profile>
-      <!-- Static analysis: needs a javac that Error Prone supports; ends below 26. -->
+      <id>first-tier</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>first</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>${first-tier.tags}</groups>
+        <!-- These tests end before the optimizing compiler would pay off. -->
+        <jit.test.args>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</jit.test.args>
+      </properties>
+    </profile>
+    <profile>
+      <id>second-tier</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>second</value>
+        </property>
+      </activation>
+      <properties>
+        <groups>${second-tier.tags}</groups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Static analysis, on the JDKs that Error Prone supports. It runs inside Maven's JVM,
+           so .mvn/jvm.config opens the compiler's packages to it. -->
       <id>checks</id>
       <activation>
         <jdk>[17,26)</jdk>
@@ -304,26 +336,10 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>true</fork>
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF</arg>
-                <!-- A compiler run is over before optimized code would pay for itself. -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:ReservedCodeCacheSize=160m</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-Xms512m</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -343,7 +359,7 @@
       </build>
     </profile>
     <profile>
-      <!-- google-java-format 1.28.0 leans on javac internals that changed after 24. -->
+      <!-- google-java-format 1.28.0 uses javac internals that changed in JDK 25. -->
       <id>format</id>
       <activation>
         <jdk>[17,25)</jdk>
@@ -375,7 +391,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Netty reads its off-heap cleaner through Unsafe; JDK 24 and later warn unless told. -->
+      <!-- Netty uses Unsafe, which JDK 24 and later warn about unless it is allowed. -->
       <id>jdk24-and-later</id>
       <activation>
         <jdk>[24,)</jdk>

@@ -19,8 +19,8 @@ FROM ${BUILD_BASE} AS build
 ARG BASE
 COPY . /src
 COPY deploy/image.conf /data/sentinel.conf
-RUN /src/bin/make-tree /opt/sentinel run && mkdir /base \
- && if [ "$BASE" = scratch ]; then /src/bin/make-base /base /opt/sentinel; fi
+RUN /src/deploy/scripts/make-tree /opt/sentinel run && mkdir /base \
+ && if [ "$BASE" = scratch ]; then /src/deploy/scripts/make-base /base /opt/sentinel; fi
 
 FROM ${BASE}
 COPY --from=build /base /

@@ -14,6 +14,9 @@
 
   <properties>
     <it.forks>3</it.forks>
+    <!-- Unlike in other modules, an untagged test belongs to the second tier. -->
+    <first-tier.tags>first-tier</first-tier.tags>
+    <second-tier.tags>!first-tier</second-tier.tags>
   </properties>
 
   <dependencies>
@@ -67,7 +70,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <configuration>
             <compilerArgs combine.children="append">
-              <!-- There are only tests here, so that the folder of main classes is missing. -->
+              <!-- This module has only tests, so the directory of main classes does not exist. -->
               <arg>-Xlint:-path</arg>
             </compilerArgs>
           </configuration>
@@ -76,19 +79,19 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
-            <!-- These tests wait for failovers most of their time, so three classes run at once. -->
+            <!-- These tests mostly wait for failovers, so three classes run at once. -->
             <forkCount>${it.forks}</forkCount>
-            <!-- The class that takes longest comes first, so that nobody waits for it alone. -->
+            <!-- Starts two of the longest classes, WhatIfTest and ReleaseTest, first. -->
             <runOrder>reversealphabetical</runOrder>
             <argLine>${jvm.test.args} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</argLine>
             <environmentVariables>
-              <!-- Servers live for seconds here: the optimizing compiler would only take the processors. -->
+              <!-- The servers run for seconds, too short for the optimizing compiler to pay off. -->
               <SENTINEL_JAVA_OPTS>-XX:TieredStopAtLevel=1</SENTINEL_JAVA_OPTS>
-              <!-- All images are made on this machine, and none is ever asked for elsewhere: neither
-                   the cleaner (the tests clean up themselves) nor the one that tries mounts. -->
+              <!-- The tests build their images locally and pull none, so the two Testcontainers
+                   features that need an image are off. The tests remove their own containers. -->
               <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
               <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
-              <!-- Spares the search for it, which needs an image on machines that are containers. -->
+              <!-- Inside a container, detecting the host would need an image too. -->
               <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
             </environmentVariables>
           </configuration>

@@ -63,7 +63,7 @@
     </resources>
     <plugins>
       <plugin>
-        <!-- One file that runs: sentinel.jar. The plain jar stays what other modules depend on. -->
+        <!-- Builds the runnable sentinel.jar. Other modules depend on the plain jar. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -85,6 +85,8 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- A stub server that only tests and benchmarks use. -->
+                    <exclude>io/sentinelha/resp/standin/**</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -24,8 +24,8 @@
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <!-- Netty's jars must be of one version, and our list of versions does not reach a project
-           that depends on this module: Lettuce's older jars would mix with those of resp there. -->
+      <!-- Our Netty BOM does not apply to projects that depend on this module. Without this
+           exclusion, they would mix Lettuce's older Netty jars with those of resp. -->
       <exclusions>
         <exclusion>
           <groupId>io.netty</groupId>

@@ -30,7 +30,7 @@ public final class DockerEngine {
   public static DockerClient client() {
     if (!DockerClientFactory.instance().isDockerAvailable()) {
       throw new IllegalStateException(
-          "no Docker engine answers: start one (in a checkout: bin/ensure-docker, as root)");
+          "no Docker engine answers: start one (in a checkout: .ci/ensure-docker, as root)");
     }
     return DockerClientFactory.instance().client();
   }

@@ -8,9 +8,11 @@ import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.it.DataServers;
 import io.sentinelha.it.Product;
+import io.sentinelha.testkit.FirstTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,10 +29,20 @@ final class GroupKillsTest {
 
   @TempDir private Path folder;
 
+  @Test
+  @FirstTier
+  void killedBundledMasterIsReplacedAndRejoinsAsReplica() throws IOException, InterruptedException {
+    failOver(DataServers.BUNDLED);
+  }
+
   @ParameterizedTest
-  @MethodSource("kinds")
-  void killedPrimaryIsReplacedAndReturnsWithTheDataOfTheNewOne(DataServers kind)
+  @MethodSource("kindsWithRedis")
+  void killedMasterInGroupWithRedisIsReplacedAndRejoinsAsReplica(DataServers kind)
       throws IOException, InterruptedException {
+    failOver(kind);
+  }
+
+  private void failOver(DataServers kind) throws IOException, InterruptedException {
     int rounds = Bundled.rounds(ROUNDS, usualRounds(kind));
     List<List<String>> servers = kind.commands("--enable-debug-command", "yes");
     try (ProcessGroup group =
@@ -41,10 +53,10 @@ final class GroupKillsTest {
     }
   }
 
-  private static List<DataServers> kinds() {
+  private static List<DataServers> kindsWithRedis() {
     return System.getProperty(ROUNDS) == null
-        ? List.of(DataServers.BUNDLED, DataServers.MIXED)
-        : List.of(DataServers.values());
+        ? List.of(DataServers.MIXED)
+        : List.of(DataServers.MIXED, DataServers.REDIS);
   }
 
   private static int usualRounds(DataServers kind) {

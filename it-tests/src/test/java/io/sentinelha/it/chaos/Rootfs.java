@@ -39,7 +39,7 @@ final class Rootfs {
         return file(candidate).libraries(candidate);
       }
     }
-    throw new IOException(name + " is not installed; bin/test installs what is missing");
+    throw new IOException(name + " is not installed; bin/test --all installs what is missing");
   }
 
   /** One file, without its libraries. */

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sentinelha.it.checker.OperationHistory.Append;
 import io.sentinelha.it.checker.OperationHistory.AppendOutcome;
 import io.sentinelha.it.checker.OperationHistory.ListRead;
+import io.sentinelha.testkit.FirstTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Small histories of one key. Times are seconds, and every operation takes one second. */
+@FirstTier
 final class HistoryAnalyzerTest {
 
   private static final String KEY = "k";

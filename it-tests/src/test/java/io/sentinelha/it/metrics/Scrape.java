@@ -94,7 +94,7 @@ record Scrape(String text, Map<String, Double> series) {
       promtool =
           new ProcessBuilder("promtool", "check", "metrics").redirectErrorStream(true).start();
     } catch (IOException e) {
-      throw new IOException("promtool is missing; bin/test installs it", e);
+      throw new IOException("promtool is missing; bin/test --all installs it", e);
     }
     promtool.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
     promtool.getOutputStream().close();

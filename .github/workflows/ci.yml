@@ -1,0 +1,61 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  first-tier:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest]
+        java: [17, 21]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: bin/test
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          path: '*/target/surefire-reports'
+
+  all:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    # The second tier compares with Debian 12's Redis 7.0. It creates network namespaces and starts
+    # its own Docker engine, whose data must not be on the container's overlay file system.
+    container:
+      image: buildpack-deps:bookworm-scm
+      options: --privileged --init
+      volumes:
+        - /var/tmp/sentinel-ha-docker
+    steps:
+      # Hide the runner's Docker engine: the tests mount local paths and connect to container addresses.
+      - run: umount /var/run/docker.sock && rm -f /var/run/docker.sock
+      - uses: actions/checkout@v4
+      - run: .ci/install-packages bzip2
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: reports-all
+          path: '*/target/surefire-reports'
