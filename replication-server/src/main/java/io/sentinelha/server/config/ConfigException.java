@@ -2,7 +2,7 @@ package io.sentinelha.server.config;
 
 import java.util.List;
 
-/** A configuration that cannot be used. */
+/** Thrown when the data server's configuration is invalid. */
 public final class ConfigException extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -14,12 +14,12 @@ public final class ConfigException extends Exception {
     this.problems = List.copyOf(problems);
   }
 
-  /** What the configuration leads to does not work. */
+  /** For a single error, such as a valid setting that fails when it is applied. */
   public static ConfigException of(String problem) {
     return new ConfigException(List.of(problem));
   }
 
-  /** Everything that is wrong, each with file, line, directive and rule. */
+  /** All errors, each with file, line, directive and reason. */
   public List<String> problems() {
     return problems;
   }

@@ -18,9 +18,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a configuration file: a line of a setting becomes what it would be now, one too many
- * goes, comments and order stay, and what differs from its default and has no line yet is added at
- * the end. The file is replaced as a whole.
+ * Implements CONFIG REWRITE for the data server. Existing lines are updated in place, surplus lines
+ * are removed, comments and order are kept, and other non-default settings are appended. The file
+ * is replaced atomically.
  */
 final class ConfigFile implements ConfigStore {
 
@@ -28,7 +28,7 @@ final class ConfigFile implements ConfigStore {
 
   private final Path file;
 
-  /** Whether an included file names a master, so that the role must be said last. */
+  /** Whether an included file has {@code replicaof}, which a last line must then override. */
   private final boolean includesRole;
 
   ConfigFile(Path file, boolean includesRole) {

@@ -21,22 +21,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** The lines of a configuration: of a file, then of the command line, which overrides. */
+/**
+ * The data server's configuration, read from a file and from command-line options that override it.
+ */
 public final class ServerConfig {
 
   private static final String COMMAND_LINE = "command line";
 
-  /** Values of newer servers, and what does the same here. */
+  /** Values of newer servers, mapped to their equivalents here. */
   private static final Map<String, List<String>> SAME_HERE =
       Map.of(
           "repl-diskless-load flushdb", List.of("swapdb"),
           "repl-diskless-load flush-before-load", List.of("swapdb"));
 
-  /**
-   * A directive.
-   *
-   * @param origin {@code file:line}
-   */
+  /** A directive with its arguments and its origin as {@code file:line}. */
   record Statement(String origin, String name, List<String> words) {
     Optional<String> user() {
       return words.stream().findFirst().filter(first -> name.equals("user"));
@@ -56,7 +54,7 @@ public final class ServerConfig {
     return of(arguments, System.in);
   }
 
-  /** As {@link #of(List)}, with what a dash among the arguments stands for. */
+  /** Like {@link #of(List)}, with the stream that the argument {@code -} reads. */
   public static ServerConfig of(List<String> arguments, InputStream standardInput) {
     ServerConfig config = new ServerConfig();
     int at = 0;
@@ -103,9 +101,7 @@ public final class ServerConfig {
     }
   }
 
-  /**
-   * CONFIG REWRITE writes users and the role into the main file, where they outrank included ones.
-   */
+  /** CONFIG REWRITE saves users and the role in the main file, so it overrides included files. */
   private ConfigFile withIncludes(Path file) {
     Predicate<Statement> isOwn = statement -> statement.origin().startsWith(file + ":");
     Set<String> users =
@@ -152,12 +148,11 @@ public final class ServerConfig {
     lines.follow(origin, all);
   }
 
-  /** The file that was read. */
   public ConfigStore store() {
     return store;
   }
 
-  /** What a directive of one word says, unchecked; empty if there is none. The last one counts. */
+  /** The last value of a single-argument directive, without validation. */
   public Optional<String> word(String name) {
     return statements.stream()
         .filter(s -> s.name().equals(name) && s.words().size() == 1)
@@ -165,7 +160,7 @@ public final class ServerConfig {
         .reduce((before, after) -> after);
   }
 
-  /** Gives the settings their values; nothing may be used if it throws. */
+  /** Applies the configuration. If this throws, the settings must not be used. */
   public void apply(Settings settings) throws ConfigException {
     List<String> all = new ArrayList<>(problems);
     for (Statement statement : statements) {
@@ -185,12 +180,12 @@ public final class ServerConfig {
     }
   }
 
-  /** A directive of Redis or Valkey that asks for nothing that there is. */
+  /** Whether this is a Redis or Valkey directive for a feature that this server lacks. */
   private static boolean isUnheeded(Statement statement, Settings settings) {
     return settings.find(statement.name()) == null && DataDirectives.isKnown(statement.name());
   }
 
-  /** Lines whose values were hardly meant as they stand. */
+  /** Warnings about values that look like copy-and-paste or template errors. */
   public List<String> warnings() {
     List<String> all = new ArrayList<>();
     for (Statement statement : statements) {
@@ -202,7 +197,7 @@ public final class ServerConfig {
     return all;
   }
 
-  /** Names of directives that ask for something and have no effect here. */
+  /** The directives that are set but have no effect on this server. */
   public Set<String> unheeded(Settings settings) {
     Set<String> names = new TreeSet<>();
     statements.stream()

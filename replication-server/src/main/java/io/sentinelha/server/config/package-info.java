@@ -1,9 +1,4 @@
-/**
- * The configuration file and the command line, read into the settings that the engine and the
- * families declare.
- *
- * <p>Uses {@code engine}.
- */
+/** Reads the data server's configuration file and command line, and implements CONFIG REWRITE. */
 @NullMarked
 package io.sentinelha.server.config;
 

@@ -1,6 +1,6 @@
 package io.sentinelha.resp.config;
 
-/** Yes or no. */
+/** A setting whose value is {@code yes} or {@code no}. */
 public final class BoolSetting extends Setting {
 
   private boolean value;

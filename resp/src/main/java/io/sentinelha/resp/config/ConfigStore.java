@@ -2,10 +2,10 @@ package io.sentinelha.resp.config;
 
 import java.io.IOException;
 
-/** The configuration file that the server was started with. */
+/** The configuration file that a server was started with, as CONFIG REWRITE needs it. */
 public interface ConfigStore {
 
-  /** There is none. */
+  /** For a server that was started without a file. */
   ConfigStore NONE =
       new ConfigStore() {
         @Override
@@ -19,9 +19,9 @@ public interface ConfigStore {
         }
       };
 
-  /** Empty if there is none. */
+  /** The file's path; empty if there is no file. */
   String path();
 
-  /** Brings the file in line with the settings as they are now; comments and order stay. */
+  /** Writes the current settings into the file, preserving comments and order. */
   void rewrite(Settings settings) throws IOException;
 }

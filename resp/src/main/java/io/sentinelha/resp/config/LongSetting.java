@@ -2,7 +2,7 @@ package io.sentinelha.resp.config;
 
 import java.util.Locale;
 
-/** A number, perhaps with a unit of memory. */
+/** An integer setting with a range, optionally accepting memory units. */
 public final class LongSetting extends Setting {
 
   private final long least;
@@ -18,12 +18,12 @@ public final class LongSetting extends Setting {
     this.memory = memory;
   }
 
-  /** A number between two others, both allowed. */
+  /** An integer from {@code least} to {@code most}, inclusive. */
   public static LongSetting of(String name, long value, long least, long most) {
     return new LongSetting(name, value, least, most, false);
   }
 
-  /** Bytes; {@code 1k} is a thousand, {@code 1kb} 1024, and so on. */
+  /** A size in bytes: {@code 1k} is 1000, {@code 1kb} is 1024, and so on. */
   public static LongSetting memory(String name, long value, long least, long most) {
     return new LongSetting(name, value, least, most, true);
   }
@@ -59,7 +59,7 @@ public final class LongSetting extends Setting {
     value = parsed;
   }
 
-  /** A number with a unit of memory. */
+  /** Parses a memory size with an optional unit. */
   public static long bytes(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     int digits = 0;
@@ -79,7 +79,8 @@ public final class LongSetting extends Setting {
           default -> throw new NumberFormatException("unknown unit");
         };
     try {
-      if (unit == 1 && !lower.startsWith("-")) { // Redis has one bit more; both mean no limit.
+      if (unit == 1
+          && !lower.startsWith("-")) { // Redis is unsigned; either maximum means no limit.
         long unsigned = Long.parseUnsignedLong(lower.substring(0, digits));
         return unsigned < 0 ? Long.MAX_VALUE : unsigned;
       }

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A directive of the configuration file, CONFIG GET and CONFIG SET, and the value it has now. Owned
- * by the engine's thread; before the engine starts, by whoever builds it.
+ * A named setting and its current value, as used by the configuration file, CONFIG GET and CONFIG
+ * SET. Not thread-safe: after the start, only the server's command thread may access it.
  */
 public abstract class Setting {
 
@@ -28,7 +28,6 @@ public abstract class Setting {
     return name;
   }
 
-  /** Another name for it. */
   public final Setting alias(String other) {
     aliases.add(other);
     return this;
@@ -38,7 +37,7 @@ public abstract class Setting {
     return List.copyOf(aliases);
   }
 
-  /** CONFIG SET refuses to change it. */
+  /** Marks it as immutable: CONFIG SET rejects it. */
   public final Setting fixed() {
     fixed = true;
     return this;
@@ -48,7 +47,7 @@ public abstract class Setting {
     return fixed;
   }
 
-  /** CONFIG SET changes it only where {@code enable-protected-configs} says so. */
+  /** Marks it as protected: CONFIG SET requires {@code enable-protected-configs}. */
   public final Setting guarded() {
     guarded = true;
     return this;
@@ -58,7 +57,7 @@ public abstract class Setting {
     return guarded;
   }
 
-  /** It is taken and told, and has no effect here. */
+  /** Marks it as accepted and reported for compatibility, but without effect. */
   public final Setting dormant() {
     dormant = true;
     return this;
@@ -68,7 +67,7 @@ public abstract class Setting {
     return dormant;
   }
 
-  /** Its value is never logged. */
+  /** Marks its value as never to be logged. */
   public final Setting secret() {
     secret = true;
     return this;
@@ -79,40 +78,39 @@ public abstract class Setting {
   }
 
   /**
-   * Runs this whenever the value has been set. It may throw {@link IllegalArgumentException} with a
-   * sentence for the user; then the value goes back to what it was.
+   * Adds a listener that runs after each change. The listener can reject the value, and restore the
+   * old one, by throwing {@link IllegalArgumentException} with a message for the user.
    */
   public final Setting onChange(Runnable listener) {
     listeners.add(listener);
     return this;
   }
 
-  /** Whether a line of the file may have so many words behind the name. */
+  /** Whether a configuration line may have this many arguments. */
   public boolean takes(int words) {
     return words == 1;
   }
 
-  /** Whether every line of the file adds to those before. */
+  /** Whether several lines accumulate instead of overriding each other. */
   public boolean isRepeatable() {
     return false;
   }
 
-  /** What it says now is its default. */
+  /** Records the current value as the default. */
   void declared() {
     defaultLines = lines();
   }
 
-  /** Whether it says what it would say without a configuration. */
   public final boolean isDefault() {
     return lines().equals(defaultLines);
   }
 
-  /** Whether CONFIG GET tells it. */
+  /** Whether CONFIG GET returns it. */
   public boolean isShown() {
     return true;
   }
 
-  /** For tests: CONFIG GET tells it by name only, not by a pattern. */
+  /** Makes CONFIG GET return it only by exact name, not by pattern. For test-only settings. */
   public final Setting hidden() {
     hidden = true;
     return this;
@@ -122,22 +120,22 @@ public abstract class Setting {
     return hidden;
   }
 
-  /** As lines of the configuration file. */
+  /** The current value as configuration file lines. */
   public List<String> lines() {
     return List.of(name + " " + QuotedWords.quoted(get()));
   }
 
-  /** As CONFIG GET tells it, and as {@link #set} takes it. */
+  /** The current value in the syntax of CONFIG GET and CONFIG SET. */
   public abstract String get();
 
   /**
-   * Changes the value.
+   * Parses and stores a value without notifying listeners.
    *
-   * @throws IllegalArgumentException with a sentence for the user; nothing is changed then
+   * @throws IllegalArgumentException with a message for the user; the value is then unchanged
    */
   protected abstract void parse(String text);
 
-  /** Changes the value and says so to listeners. Throws as {@link #parse} does. */
+  /** Changes the value and notifies the listeners. */
   final void set(String text) {
     parse(text);
     tellListeners();
@@ -147,7 +145,7 @@ public abstract class Setting {
     listeners.forEach(Runnable::run);
   }
 
-  /** As {@link #set}, with the words of a line of the file. */
+  /** Like {@link #set}, for the arguments of a configuration line. */
   protected void setWords(List<String> words) {
     set(String.join(" ", words));
   }

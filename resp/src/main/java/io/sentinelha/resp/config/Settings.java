@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** All settings by name, and changing several of them at once. */
+/** The registry of a server's settings, with lookup by name and atomic multi-setting changes. */
 public final class Settings {
 
-  /** A change that was refused; nothing was changed. */
+  /** Thrown when a change is rejected. No setting was changed. */
   public static final class RefusedException extends Exception {
     private static final long serialVersionUID = 1L;
     private final String name;
@@ -23,12 +23,12 @@ public final class Settings {
       this.name = name;
     }
 
-    /** Of the setting. */
+    /** The name of the rejected setting. */
     public String name() {
       return name;
     }
 
-    /** A sentence for the user. */
+    /** The message for the user. */
     public String reason() {
       return String.valueOf(getMessage());
     }
@@ -53,12 +53,12 @@ public final class Settings {
     return setting;
   }
 
-  /** A setting by a name or alias, in any case. */
+  /** Finds a setting by name or alias, ignoring case. */
   public @Nullable Setting find(String name) {
     return byName.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /** All, in the order in which they were declared. */
+  /** All settings in declaration order. */
   public List<Setting> all() {
     return List.copyOf(all);
   }
@@ -68,10 +68,7 @@ public final class Settings {
     return Collections.unmodifiableSet(byName.keySet());
   }
 
-  /**
-   * Sets a value from a line of the file, before the start: settings that CONFIG SET may not change
-   * included.
-   */
+  /** Applies a configuration line at startup. Immutable settings are accepted here. */
   public void load(String name, List<String> words) throws RefusedException {
     Setting setting = find(name);
     if (setting == null) {
@@ -88,8 +85,8 @@ public final class Settings {
   }
 
   /**
-   * Changes several settings; if one refuses, all go back to what they were. Listeners hear of it
-   * when all have changed: two of them may have to fit each other.
+   * Changes several settings, or none if one is rejected. Listeners run after all values are set,
+   * because settings may depend on each other.
    */
   public void change(Map<String, String> values) throws RefusedException {
     Map<Setting, String> before = new LinkedHashMap<>();
@@ -123,8 +120,8 @@ public final class Settings {
     try {
       setting.tellListeners();
     } catch (IllegalArgumentException e) {
-      // Not even the old value can be used any more, as with a file that has gone: the listener
-      // keeps what it has, and the user hears why the new one is refused.
+      // The old value is unusable too (its file may be gone). The listener keeps its state,
+      // and the caller reports why the new value was rejected.
     }
   }
 }

@@ -6,27 +6,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Any text, one of some words, or several words; perhaps checked and brought into a normal form.
+ * A string setting: free text, one of several keywords, or a list, with optional normalization.
  *
- * <p>A line of the file must be one that redis-server reads too: where it wants one word, a value
- * with blanks is written between quotes.
+ * <p>Its lines must stay readable by redis-server, so a value with spaces is quoted wherever Redis
+ * expects one argument.
  */
 public final class TextSetting extends Setting {
 
-  /** Words that are read again as they are; anything else is one word between quotes. */
+  /** Values that can be written without quotes. */
   private static final Pattern PLAIN = Pattern.compile("[!-~&&[^\"'\\\\]]+( [!-~&&[^\"'\\\\]]+)*");
 
   private final UnaryOperator<String> normal;
   private final Form form;
   private String value;
 
-  /** How a value with blanks may be read, and how it is written. */
+  /** How a value with spaces is read and written. */
   private enum Form {
-    /** Read and written as one word. */
+    /** Read and written as one argument. */
     WORD,
-    /** Read as one word or several, written as one. */
+    /** Read as one or more arguments, written as one. */
     PHRASE,
-    /** Read as one word or several, written as several. */
+    /** Read as one or more arguments, written as several. */
     WORDS
   }
 
@@ -41,12 +41,12 @@ public final class TextSetting extends Setting {
     return new TextSetting(name, value, text -> text, Form.WORD);
   }
 
-  /** One of some words, in any case. */
+  /** One of the given keywords, ignoring case. */
   public static TextSetting oneOf(String name, String value, String... words) {
     return oneOf(name, value, List.of(words), List.of());
   }
 
-  /** The same, with words of newer servers, which a refusal does not list: it is Redis 7.0's. */
+  /** Also accepts the keywords of newer servers. The error text is Redis 7.0's and omits them. */
   public static TextSetting oneOf(String name, String value, List<String> all, List<String> newer) {
     return new TextSetting(
         name,
@@ -63,18 +63,18 @@ public final class TextSetting extends Setting {
   }
 
   /**
-   * One value that may have blanks. A line without quotes is understood as well.
+   * A single value that may contain spaces, with or without quotes.
    *
-   * @param normal gives the normal form, or throws {@link IllegalArgumentException}
+   * @param normal normalizes the value or throws {@link IllegalArgumentException}
    */
   public static TextSetting phrase(String name, String value, UnaryOperator<String> normal) {
     return new TextSetting(name, value, normal, Form.PHRASE);
   }
 
   /**
-   * Several values, parted by blanks, of a directive that takes them as words of their own.
+   * A space-separated list that is written as separate arguments.
    *
-   * @param normal gives the normal form, or throws {@link IllegalArgumentException}
+   * @param normal normalizes the value or throws {@link IllegalArgumentException}
    */
   public static TextSetting words(String name, String value, UnaryOperator<String> normal) {
     return new TextSetting(name, value, normal, Form.WORDS);

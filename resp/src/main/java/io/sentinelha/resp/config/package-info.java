@@ -1,4 +1,4 @@
-/** Directives that a server has while it runs, for its file and for CONFIG. */
+/** Typed run-time settings, which back the configuration file and the CONFIG command. */
 @NullMarked
 package io.sentinelha.resp.config;
 

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The directives of Redis (7.0 to 8) and Valkey (7.2 to 9) that are for data servers: what may
- * stand in a file that somebody brings along.
+ * The names of the data server directives of Redis (7.0 to 8) and Valkey (7.2 to 9). Both daemons
+ * accept them, so that existing configuration files can be reused.
  */
 public final class DataDirectives {
 
   private static final int ANY = Integer.MAX_VALUE;
   private static final int[] ONE = {1, 1};
 
-  /** Numbers of arguments of those which do not take exactly one. */
+  /** Minimum and maximum argument counts of the directives that do not take exactly one. */
   private static final Map<String, int[]> COUNTS =
       Map.of(
           "save", new int[] {0, ANY},
@@ -28,7 +28,6 @@ public final class DataDirectives {
           "loadmodule", new int[] {1, ANY},
           "rdma-bind", new int[] {1, 16});
 
-  /** Names by what they are about. */
   private static final Map<String, String> BY_TOPIC =
       Map.ofEntries(
           Map.entry(
@@ -166,7 +165,6 @@ public final class DataDirectives {
 
   private DataDirectives() {}
 
-  /** All names, by what they are about. */
   public static Map<String, List<String>> byTopic() {
     Map<String, List<String>> all = new LinkedHashMap<>();
     BY_TOPIC.forEach((topic, names) -> all.put(topic, words(names)));
@@ -177,7 +175,7 @@ public final class DataDirectives {
     return Arrays.asList(names.strip().split("\\s+"));
   }
 
-  /** Whether a name, in lower case, is one of them. */
+  /** Whether the lower-case name is a data server directive. */
   public static boolean isKnown(String name) {
     return ALL.contains(name);
   }

@@ -10,9 +10,9 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
 /**
- * Path patterns of {@code include}, as the C library's {@code glob} reads them: {@code *} and
- * {@code ?} stay within one folder and never match a leading dot; {@code [a-z]} and {@code [!a-z]}
- * match one character; braces mean nothing. (Java's own globs differ in each of these.)
+ * Expands the wildcards of {@code include} like the C library's {@code glob}: {@code *} and {@code
+ * ?} match neither a slash nor a leading dot, {@code [a-z]} and {@code [!a-z]} match one character,
+ * and braces are literal. Java's own globs behave differently.
  */
 public final class FilePattern {
 
@@ -41,16 +41,15 @@ public final class FilePattern {
     this.files = files;
   }
 
-  /** Whether Redis would look for matches rather than for a file of this very name. */
+  /** Whether Redis would treat the text as a pattern instead of a file name. */
   public static boolean isPattern(String text) {
     return text.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
   }
 
   /**
-   * What a pattern stands for now.
+   * Returns the matching paths, sorted by name and relative if the pattern is relative.
    *
-   * @param base what a relative pattern starts from
-   * @return in the order of their names, written like the pattern; empty when nothing matches
+   * @param base the base of a relative pattern
    */
   public List<String> expand(Path base, String pattern) {
     boolean absolute = pattern.startsWith("/");
@@ -80,7 +79,7 @@ public final class FilePattern {
     return matches;
   }
 
-  /** A folder that cannot be listed holds no match, as in C. */
+  /** An unreadable directory has no matches, as in {@code glob}. */
   private List<String> namesIn(Path directory) {
     try {
       return files.isDirectory(directory) ? files.list(directory) : List.of();
@@ -112,7 +111,7 @@ public final class FilePattern {
     try {
       return Pattern.compile(regex, Pattern.DOTALL);
     } catch (PatternSyntaxException e) {
-      return Pattern.compile(Pattern.quote(part)); // A range that makes no sense matches itself.
+      return Pattern.compile(Pattern.quote(part)); // An invalid range is matched literally.
     }
   }
 

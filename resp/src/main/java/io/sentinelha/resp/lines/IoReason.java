@@ -5,7 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Why a file operation failed, in words that fit into a sentence. */
+/** Extracts a short reason, such as "permission denied", from an I/O exception. */
 public final class IoReason {
 
   private IoReason() {}

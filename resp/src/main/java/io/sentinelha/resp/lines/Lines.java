@@ -5,17 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The lines of a file as byte strings, and back. */
+/** Converts between a file's content and its lines as byte strings (one character per byte). */
 public final class Lines {
 
   private static final String BYTE_ORDER_MARK = "\u00ef\u00bb\u00bf";
 
   private Lines() {}
 
-  /**
-   * Splits at line feeds. Blanks, and carriage returns with them, are cut from the ends, and a byte
-   * order mark from the beginning.
-   */
+  /** Splits at line feeds, and strips trailing whitespace and a leading byte order mark. */
   public static List<String> of(byte[] content) {
     String all = new String(content, StandardCharsets.ISO_8859_1);
     String text = all.startsWith(BYTE_ORDER_MARK) ? all.substring(BYTE_ORDER_MARK.length()) : all;
@@ -24,12 +21,12 @@ public final class Lines {
       lines.add(trimEnd(line));
     }
     if (lines.get(lines.size() - 1).isEmpty()) {
-      lines.remove(lines.size() - 1); // What follows the last line feed is no line.
+      lines.remove(lines.size() - 1); // The final line feed does not start a line.
     }
     return lines;
   }
 
-  /** Whether a text was saved with two bytes for each character. */
+  /** Whether the content looks like UTF-16. */
   public static boolean isUtf16(byte[] content) {
     if (content.length < 2) {
       return false;
@@ -45,7 +42,7 @@ public final class Lines {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** Whether a line says nothing: only blanks, or a comment. */
+  /** Whether the line is blank or a comment. */
   public static boolean isSilent(String line) {
     int at = Words.afterBlanks(line, 0);
     return at == line.length() || line.charAt(at) == '#';

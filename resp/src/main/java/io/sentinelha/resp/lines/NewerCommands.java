@@ -4,8 +4,9 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Commands and categories that Redis (to 8.8) and Valkey (to 9.1) have got since Redis 7.0. A rule
- * or a new name for one that is not here has nothing to act on, and is no reason to refuse a file.
+ * The commands and ACL categories that Redis (up to 8.8) and Valkey (up to 9.1) added after Redis
+ * 7.0. ACL rules and {@code rename-command} lines for them are accepted even if they are not
+ * implemented here.
  */
 public final class NewerCommands {
 
@@ -28,7 +29,7 @@ public final class NewerCommands {
 
   private NewerCommands() {}
 
-  /** By {@code name}, {@code container|name} or {@code @category}, in any case. */
+  /** Looks up {@code name}, {@code container|name} or {@code @category}, ignoring case. */
   public static boolean has(String name) {
     return NAMES.contains(name.toLowerCase(Locale.ROOT));
   }

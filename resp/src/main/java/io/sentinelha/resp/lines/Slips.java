@@ -6,15 +6,15 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
- * Finds what word processors, web pages and templates leave in a line: it is read as it stands, and
- * is hardly meant. Values are never repeated, since most of them are passwords.
+ * Detects copy-and-paste and template errors in configuration lines: typographic quotes, invisible
+ * characters and unexpanded variables. Messages never include the value, which is often a password.
  */
 public final class Slips {
 
   private static final String TYPOGRAPHIC_QUOTES =
       "\u201c\u201d\u201e\u201f\u2018\u2019\u00ab\u00bb";
 
-  /** Blanks that are no blanks here, and characters without any width. */
+  /** Unicode spaces, which do not separate arguments, and zero-width characters. */
   private static final String INVISIBLE =
       "\u00a0\u00ad\u2007\u200b\u200c\u200d\u200e\u200f\u202f\u2060\u3000\ufeff";
 
@@ -22,7 +22,7 @@ public final class Slips {
 
   private Slips() {}
 
-  /** What is odd about a value, as the rest of a sentence about its directive. */
+  /** Returns a warning for a suspicious value, worded to follow the directive's name. */
   public static Optional<String> inValue(String value) {
     if (value.isEmpty()) {
       return Optional.empty();
@@ -45,7 +45,7 @@ public final class Slips {
         : Optional.empty();
   }
 
-  /** What is the matter with a first word that no directive has; empty when it can be read. */
+  /** Explains an unknown directive name that contains '=' or an invisible character. */
   public static Optional<String> inName(String word) {
     int end = visiblePart(word).length();
     if (end < word.length() && word.charAt(end) == '=') {
@@ -60,7 +60,7 @@ public final class Slips {
                 + ") behind it where a blank belongs");
   }
 
-  /** A word up to the first character that cannot be seen, or to '=': a secret may follow. */
+  /** The part before the first '=' or invisible character; the rest may be a secret. */
   public static String visiblePart(String word) {
     int end = 0;
     while (end < word.length()
@@ -71,7 +71,6 @@ public final class Slips {
     return word.substring(0, end);
   }
 
-  /** The first character that cannot be seen. */
   private static OptionalInt invisible(String text) {
     return text.chars().filter(c -> INVISIBLE.indexOf(c) >= 0).findFirst();
   }

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line and its words. Lines and words are byte strings here (one character per byte, 0 to 255);
- * {@link #toText} and {@link #toBytes} lead to real text and back.
+ * Splits configuration lines into arguments and quotes them, by Redis's rules. Lines and arguments
+ * are byte strings (one character per byte); {@link #toText} and {@link #toBytes} convert them.
  *
  * @see QuotedWords
  */
@@ -19,7 +19,7 @@ public final class Words {
 
   private Words() {}
 
-  /** The words of a line; empty when a quote is not closed or something sticks to a closing one. */
+  /** Splits a line; empty if a quote is unclosed or a closing quote is not followed by a space. */
   public static Optional<List<String>> split(String line) {
     byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
     byte @Nullable [][] words = QuotedWords.split(bytes, 0, bytes.length);
@@ -34,7 +34,7 @@ public final class Words {
     return strings;
   }
 
-  /** Where the first character that is no blank stands, from an index on. */
+  /** The index of the first non-whitespace character at or after {@code from}. */
   public static int afterBlanks(String line, int from) {
     int at = from;
     while (at < line.length() && isBlank(line.charAt(at))) {
@@ -47,7 +47,7 @@ public final class Words {
     return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
-  /** A line that splits into exactly these words; each is quoted only when it must be. */
+  /** The inverse of {@link #split}. Arguments are quoted only where necessary. */
   public static String join(List<String> words) {
     StringBuilder line = new StringBuilder();
     for (String word : words) {
@@ -57,8 +57,8 @@ public final class Words {
   }
 
   /**
-   * A spelling of the word that is read back as one word. Bytes above 127 are quoted too, though
-   * Redis would read them bare: other tools split at blanks that only their locale knows.
+   * Quotes an argument if necessary. Bytes above 127 are quoted although Redis does not need that,
+   * because other tools split at locale-specific spaces.
    */
   public static String quote(String word) {
     return needsQuotes(word)
@@ -76,22 +76,22 @@ public final class Words {
     return word.isEmpty();
   }
 
-  /** ASCII letters in lower case; other bytes are parts of characters, and stay. */
+  /** Converts to lower case, unless the byte string contains non-ASCII bytes. */
   public static String lowerCase(String bytes) {
     return isAscii(bytes) ? bytes.toLowerCase(Locale.ROOT) : bytes;
   }
 
-  /** The bytes of a text, one character each. */
+  /** Encodes text as a byte string. */
   public static String toBytes(String text) {
     return isAscii(text) ? text : new String(ByteText.toBytes(text), StandardCharsets.ISO_8859_1);
   }
 
-  /** The text whose UTF-8 bytes these are; empty when they are no UTF-8. */
+  /** Decodes a byte string; empty if it is not valid UTF-8. */
   public static Optional<String> toText(String bytes) {
     return Optional.of(toAnyText(bytes)).filter(ByteText::isUtf8);
   }
 
-  /** The text of any bytes, from which {@link #toBytes} makes the same bytes again. */
+  /** Decodes any byte string such that {@link #toBytes} restores it. */
   public static String toAnyText(String bytes) {
     return isAscii(bytes) ? bytes : ByteText.of(bytes.getBytes(StandardCharsets.ISO_8859_1));
   }

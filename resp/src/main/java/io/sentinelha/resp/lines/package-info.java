@@ -1,6 +1,6 @@
 /**
- * The lines of a configuration file, as both daemons read them: byte strings, their words, and
- * patterns of files.
+ * The configuration syntax shared by the supervisor and the data server: lines, quoting, includes
+ * and command-line options.
  */
 @NullMarked
 package io.sentinelha.resp.lines;

@@ -2,7 +2,7 @@ package io.sentinelha.core.config;
 
 import java.util.Optional;
 
-/** An argument that breaks a rule of its directive. The reader knows where it stands. */
+/** Thrown when an argument of a directive is invalid. The caller adds the file and line. */
 public final class BadValue extends Exception {
 
   private static final long serialVersionUID = 1L;
@@ -15,7 +15,7 @@ public final class BadValue extends Exception {
     this(rule, Optional.of(value), false);
   }
 
-  /** For rules whose breach no single argument shows. */
+  /** For errors that cannot be attributed to a single argument. */
   public BadValue(String rule) {
     this(rule, Optional.empty(), false);
   }
@@ -27,12 +27,12 @@ public final class BadValue extends Exception {
     this.harmless = harmless;
   }
 
-  /** For an argument that makes its line say nothing, so that a warning is enough. */
+  /** For an argument that only makes its line ineffective, which is reported as a warning. */
   public static BadValue harmless(String rule, String value) {
     return new BadValue(rule, Optional.of(value), true);
   }
 
-  /** The same without the value, for a secret. */
+  /** Returns a copy with the value masked, for secrets. */
   public BadValue hidden() {
     return value.isEmpty() ? this : new BadValue(rule, Optional.of(Problem.HIDDEN), harmless);
   }

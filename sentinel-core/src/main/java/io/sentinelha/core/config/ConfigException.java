@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A configuration that cannot be used. Nothing was changed on disk. */
+/** Thrown when a supervisor's configuration is invalid. Nothing was changed on disk. */
 public final class ConfigException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** More problems than this are counted, not told. */
+  /** Problems beyond this number are counted but not listed. */
   public static final int MOST_SHOWN = 100;
 
   private final transient List<Problem> problems;
@@ -19,7 +19,6 @@ public final class ConfigException extends Exception {
     this.problems = shown(all);
   }
 
-  /** One problem with a file as a whole. */
   public static ConfigException ofFile(String file, String rule) {
     return new ConfigException(List.of(Problem.ofFile(file, rule)));
   }
@@ -34,7 +33,7 @@ public final class ConfigException extends Exception {
     return List.copyOf(some);
   }
 
-  /** What was found wrong, in the order of reading; at least one. */
+  /** The errors in file order; never empty. */
   public List<Problem> problems() {
     return problems;
   }

@@ -42,32 +42,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configuration file of a running supervisor, and the state file beside it.
+ * Loads and saves the configuration file of a running supervisor, and the state file next to it.
+ * Not thread-safe.
  *
- * <p>A save re-reads the main file and rewrites its lines where they stand, so that edits made
- * meanwhile survive, except in lines that say what must be remembered: there the supervisor is
- * right, as in Redis. If the file is gone it is made again from the lines it had. Lines that could
- * not be read at the next start become comments that begin with {@code # ???}.
+ * <p>A save re-reads the main file and rewrites it in place, so the operator's edits survive,
+ * except in lines that hold the supervisor's state (as in Redis). A deleted file is recreated.
+ * Lines that would fail at the next start are commented out with {@code # ???}.
  *
- * <p>What the main file cannot say goes into {@code <file>.state.json} beside it, which is there
- * only when there is something to say:
+ * <p>{@code <file>.state.json} exists only while it is needed, and holds:
  *
  * <ul>
- *   <li>values of our own directives that were set at run time, where the operator put no such
- *       line: Redis refuses a file with a directive that it does not know, and going back to Redis
- *       must stay possible;
- *   <li>whatever concerns a primary whose {@code monitor} line stands in an included file or on the
- *       command line. Redis copies that line into the main file and then cannot start, because the
- *       primary is defined twice. Here the main file gets no line for such a primary; its present
- *       address, epochs, replicas and peers are in the state file, and the included line is what it
- *       starts from when the state file is lost.
+ *   <li>run-time values of directives that Redis does not know and the main file does not contain,
+ *       so that the main file stays usable by Redis Sentinel;
+ *   <li>the state of each master whose {@code monitor} line is in an included file or on the
+ *       command line. Copying that line into the main file, as Redis does, would define the master
+ *       twice.
  * </ul>
  *
- * <p>Each file is replaced at one instant (temporary file, fsync, rename, fsync of the folder). A
- * symbolic link stays a link: the file that it leads to is replaced. A new file can be read by its
- * owner alone; an old one keeps its mode.
- *
- * <p>Owned by one thread at a time.
+ * <p>Both files are replaced atomically. A symbolic link is kept and its target is replaced.
  */
 public final class ConfigFile {
 
@@ -96,11 +88,10 @@ public final class ConfigFile {
   }
 
   /**
-   * Reads a configuration that will be saved again.
+   * Loads a configuration that will be saved again.
    *
-   * @param newId gives the id of a supervisor that has none: 40 characters
-   * @throws ConfigException with everything that is wrong, in the order of reading; also when the
-   *     file may not be written
+   * @param newId supplies a 40-character id if the configuration has none
+   * @throws ConfigException with all errors in file order, or if the file is not writable
    */
   public static ConfigFile open(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
@@ -143,12 +134,12 @@ public final class ConfigFile {
     }
   }
 
-  /** What was read when the file was opened. */
+  /** The configuration as it was when the file was opened. */
   public SentinelConfig config() {
     return config;
   }
 
-  /** The absolute name of the main file, as the operator gave it; empty when there is none. */
+  /** The absolute path of the main file, without resolving links; empty if there is no file. */
   public String name() {
     try {
       return sources.hasFile() ? sources.namedFile().toString() : "";
@@ -157,28 +148,27 @@ public final class ConfigFile {
     }
   }
 
-  /** The file of past failovers; not part of what a save makes durable. */
+  /** The file with the failover history, which {@link #save} does not write. */
   public OwnFile history() {
     return new OwnFile(sources, ".history.json");
   }
 
-  /** The file of the cluster's members. */
+  /** The file with the cluster membership. */
   public OwnFile cluster() {
     return new OwnFile(sources, ".cluster.json");
   }
 
-  /** Saves a state. Returns when it is durable or it is known that it is not; never throws. */
+  /** Saves the state and blocks until it is durable or the save has failed. Never throws. */
   public SaveResult save(DurableState state) {
     return save(state, Map.of());
   }
 
   /**
-   * Saves a state and settings of the process.
+   * Saves the state together with server directives that were changed at run time.
    *
-   * @param changed the lines of server directives that were set at run time, by name; they are part
-   *     of all later saves too
-   * @throws IllegalArgumentException if {@code changed} names a directive of several lines that is
-   *     not {@code user}, or none that has an effect
+   * @param changed the arguments of each line, by directive; later saves include them too
+   * @throws IllegalArgumentException if {@code changed} names an unknown or ineffective directive,
+   *     or a multi-line directive other than {@code user}
    */
   public SaveResult save(DurableState state, Map<String, List<List<String>>> changed) {
     changed.keySet().forEach(ConfigFile::requireSettable);
@@ -203,9 +193,9 @@ public final class ConfigFile {
   }
 
   /**
-   * Keeps room on the disk for what a failover must save, whatever fills it meanwhile.
+   * Reserves disk space so that a failover can still be saved when the disk is full.
    *
-   * @param on false to give it back, before the process ends
+   * @param on false to release the space before the process exits
    */
   public void keepRoom(boolean on) {
     try {
@@ -214,7 +204,7 @@ public final class ConfigFile {
       int length = sources.files().exists(written) ? sources.files().read(written).length : 0;
       disk.reserve(on ? new Reserve(sources.files(), written, length) : null);
     } catch (IOException e) {
-      LOG.debug("no room is kept for saving: {}", e.toString()); // A save will tell the reason.
+      LOG.debug("no room is kept for saving: {}", e.toString()); // The next save reports it.
     }
   }
 
@@ -240,7 +230,7 @@ public final class ConfigFile {
             : Interpreter.interpret(expansion, Set.copyOf(side.removed()));
     requireReadable(file, again, side, state);
 
-    // What the main file does not say must be durable before the main file stops saying it.
+    // Write the state file first: a value must be durable there before it leaves the main file.
     writeSide(side);
     if (!sources.isFixed()) {
       disk.replace(file, Lines.toBytes(next));
@@ -272,7 +262,7 @@ public final class ConfigFile {
     Expansion expansion = sources.expand(current);
     Set<Integer> broken =
         current.equals(lines)
-            ? Set.of() // They were read, or checked before they were written.
+            ? Set.of() // These lines were validated when they were read or written.
             : Interpreter.interpret(expansion, Set.of()).brokenLines();
     if (!broken.isEmpty()) {
       LOG.warn(
@@ -287,17 +277,17 @@ public final class ConfigFile {
   }
 
   /**
-   * Nothing is written that would not be read back as what was to be saved.
+   * Fails unless the new files would be read back as exactly the state that is being saved.
    *
-   * @param again what the next start will read, without the side file
+   * @param again the new main file as the next start will read it, without the state file
    */
   private void requireReadable(Path file, Interpretation again, SideFile side, DurableState state)
       throws StepFailed {
     List<Problem> problems = new ArrayList<>(again.problems());
     problems.addAll(Overlay.apply(side, "state file", again));
-    problems.removeIf(ThisMachine::isToBlame); // A file that has gone must not prevent a vote.
+    problems.removeIf(ThisMachine::isToBlame); // A deleted script must not prevent a vote.
     Optional<String> fault = problems.stream().map(Problem::toString).findFirst();
-    if (fault.isEmpty() && !side.isEmpty()) { // Otherwise nothing differs: so it was found.
+    if (fault.isEmpty() && !side.isEmpty()) { // An empty state file means no difference.
       SideFile lost = Difference.between(state, server, again, known);
       fault =
           lost.isEmpty()
@@ -310,7 +300,7 @@ public final class ConfigFile {
     }
   }
 
-  /** Names of what differs, without values. */
+  /** Lists the directives that differ, without their values. */
   private static String summary(SideFile lost) {
     List<String> names = new ArrayList<>(lost.server().keySet());
     names.addAll(lost.sentinel().keySet());

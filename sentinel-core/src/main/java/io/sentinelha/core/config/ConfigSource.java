@@ -8,19 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a configuration comes from.
+ * The inputs of a supervisor's configuration: file, command line, standard input and environment.
  *
- * @param file the main file, as the operator named it; empty when there is none, which is refused
- *     unless {@code stateDirectory} is given, because then nothing could be remembered
- * @param workingDirectory what relative names start from; absolute
- * @param arguments what follows the file on the command line: {@code --name value ...} any number
- *     of times, and {@code -} (as the first or the last) for lines from {@code stdin}. They are
- *     read as lines after the file, so they win. They are never written into the file
- * @param stdin read once, and only when an argument asks for it
- * @param stateDirectory when given, the main file is never written: what must be remembered goes
- *     into a file in this folder
- * @param variables what the environment says about the cluster: it wins over the file, and the
- *     arguments win over it; never written into the file
+ * @param file the main file as the operator named it; may be empty only with a {@code
+ *     stateDirectory}
+ * @param workingDirectory the base of relative paths
+ * @param arguments the options after the file: {@code --name value ...}, and {@code -} (first or
+ *     last) to read lines from {@code stdin}. They override the file and are never written to it
+ * @param stdin read once, and only if an argument asks for it
+ * @param stateDirectory if present, state is saved there and the main file is never written
+ * @param variables cluster settings from the environment. They override the file, are overridden by
+ *     the arguments, and are never written to the file
  */
 public record ConfigSource(
     Optional<String> file,
@@ -35,7 +33,7 @@ public record ConfigSource(
     arguments = List.copyOf(arguments);
   }
 
-  /** A file, relative to the working directory of this process, and nothing else. */
+  /** A source with only a file, relative to the working directory of this process. */
   public static ConfigSource of(String file) {
     return of(Optional.of(file));
   }
@@ -51,8 +49,8 @@ public record ConfigSource(
   }
 
   /**
-   * The arguments of a process that is started like {@code redis-sentinel}: a file unless the first
-   * argument begins with a dash, then options. {@code --sentinel} may stand anywhere.
+   * Parses arguments as {@code redis-sentinel} does: a file, unless the first argument begins with
+   * a dash, then options. {@code --sentinel} may appear anywhere.
    */
   public static ConfigSource fromArguments(List<String> arguments) {
     boolean hasFile = !arguments.isEmpty() && !arguments.get(0).startsWith("-");
@@ -77,7 +75,6 @@ public record ConfigSource(
         file, workingDirectory, arguments, stdin, Optional.of(value), variables);
   }
 
-  /** Takes the environment of a process. */
   public ConfigSource withEnvironment(Map<String, String> value) {
     return new ConfigSource(
         file, workingDirectory, arguments, stdin, stateDirectory, Variables.of(value));

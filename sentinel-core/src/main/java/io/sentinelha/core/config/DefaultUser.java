@@ -8,26 +8,25 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /**
- * How the default user of a supervisor comes in.
+ * The credentials of the supervisor's {@code default} ACL user.
  *
- * @param needsNoPassword whether anybody is let in, with or without a password
- * @param passwordHashes SHA-256 of each password that lets in, in lower-case hexadecimal
+ * @param needsNoPassword whether any password, or none, is accepted
+ * @param passwordHashes SHA-256 of each valid password, in lower-case hexadecimal
  */
 public record DefaultUser(boolean needsNoPassword, Set<String> passwordHashes) {
 
-  /** Lets everybody in. */
+  /** Accepts every client. */
   public static final DefaultUser OPEN = new DefaultUser(true, Set.of());
 
   public DefaultUser {
     passwordHashes = Set.copyOf(passwordHashes);
   }
 
-  /** Lets in who knows this password. */
   public static DefaultUser withPassword(String password) {
     return new DefaultUser(false, Set.of(hash(password)));
   }
 
-  /** Whether this password lets in. Takes as long for a wrong one as for a right one. */
+  /** Checks a password in constant time. */
   public boolean accepts(String password) {
     byte[] given = hash(password).getBytes(StandardCharsets.US_ASCII);
     boolean known = false;
@@ -47,7 +46,7 @@ public record DefaultUser(boolean needsNoPassword, Set<String> passwordHashes) {
     }
   }
 
-  /** Never shows a hash: this text may end up in a log, and weak passwords can be found from it. */
+  /** Omits the hashes: the text may be logged, and weak passwords can be recovered from them. */
   @Override
   public String toString() {
     return "DefaultUser[needsNoPassword="

@@ -1,19 +1,16 @@
 package io.sentinelha.core.config;
 
 /**
- * Where a line was read.
+ * The file and line where a directive appears.
  *
- * @param file as its reader was told to find it: the name that the operator typed, that an {@code
- *     include} gave, or "command line", or "stdin"
- * @param line counted from 1; 0 when the whole of {@code file} is meant, or lines mean nothing
- *     there
+ * @param file the path as the operator or an {@code include} gave it, "command line" or "stdin"
+ * @param line 1-based; 0 for the whole file or a source without line numbers
  */
 public record Origin(String file, int line) {
 
-  /** The arguments of the process. */
   public static final Origin COMMAND_LINE = new Origin("command line", 0);
 
-  /** The whole of a file. */
+  /** Refers to a whole file. */
   public static Origin file(String name) {
     return new Origin(name, 0);
   }

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file of the supervisor's own beside its state, replaced at one instant like the state, and
- * readable by its owner alone. Its name is asked for anew each time, because the configuration may
- * be a link that is pointed elsewhere.
+ * An auxiliary file next to the supervisor's state, such as the failover history. It is replaced
+ * atomically and created with mode 0600. Its path is resolved on every access, because the
+ * configuration file may be a symbolic link whose target changes.
  */
 public final class OwnFile {
 
@@ -31,17 +31,17 @@ public final class OwnFile {
     return sources.beside(suffix);
   }
 
-  /** The folder that holds the file. */
+  /** The directory that contains the file. */
   public Path folder() throws IOException {
     return path().toAbsolutePath().resolveSibling("");
   }
 
-  /** Where the file is, for a person. */
+  /** The path, for messages. */
   public String name() throws IOException {
     return path().toString();
   }
 
-  /** The whole content; empty when there is no file. */
+  /** The content, or empty if the file does not exist. */
   public Optional<byte[]> read() throws IOException {
     try {
       disk.deleteLeftovers(path());
@@ -51,7 +51,6 @@ public final class OwnFile {
     }
   }
 
-  /** Replaces the content. */
   public void write(byte[] content) throws IOException {
     try {
       disk.replace(path(), content);
@@ -60,7 +59,9 @@ public final class OwnFile {
     }
   }
 
-  /** Gives the file another name, in place of an earlier one that was set aside. */
+  /**
+   * Renames the file to {@code <name>.damaged}, replacing an earlier one, and returns that path.
+   */
   public String setAside() throws IOException {
     Path file = path();
     Path aside = file.resolveSibling(file.getFileName() + DAMAGED);

@@ -4,17 +4,13 @@ import io.sentinelha.core.engine.TextRule;
 import java.util.Optional;
 
 /**
- * One thing that is wrong, or worth a warning, in a configuration.
+ * An error or warning in a configuration. It prints as one line, such as {@code sentinel.conf:12:
+ * down-after-milliseconds for 'orders' must be > 0: got -5}.
  *
- * <p>Its text is one line, whatever was in the file: {@code sentinel.conf:12:
- * down-after-milliseconds for 'orders' must be > 0: got -5}. The value of a secret is never in it.
- *
- * @param directive the directive at fault, without the word {@code sentinel}; empty when the fault
- *     is in no directive
- * @param primary the primary that the directive is about; empty for none
- * @param rule what must hold, or what is the matter, and what to do about it where that is not
- *     plain
- * @param value what stands there instead; "(hidden)" for a secret; empty when it says nothing
+ * @param directive without the {@code sentinel} prefix; empty if no directive is concerned
+ * @param primary the master that the directive refers to, if any
+ * @param rule the violated rule, with a remedy where it is not obvious
+ * @param value the offending value, if useful; "(hidden)" for a secret
  */
 public record Problem(
     Origin origin,
@@ -25,12 +21,11 @@ public record Problem(
 
   public static final String HIDDEN = "(hidden)";
 
-  /** A problem with a file as a whole. */
   public static Problem ofFile(String file, String rule) {
     return new Problem(Origin.file(file), "", Optional.empty(), rule, Optional.empty());
   }
 
-  /** A problem with a line in which no directive could be made out. */
+  /** A problem with a line that could not be parsed as a directive. */
   public static Problem ofLine(Origin origin, String rule) {
     return new Problem(origin, "", Optional.empty(), rule, Optional.empty());
   }

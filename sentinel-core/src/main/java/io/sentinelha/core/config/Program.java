@@ -4,22 +4,22 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** A program that an operator wants to be run. */
+/** Checks the paths of notification and client-reconfig scripts. */
 public final class Program {
 
   private Program() {}
 
   /**
-   * Whether something stands at that path that this process may run.
+   * Whether the path names a file that this process may execute.
    *
-   * @param directory where a relative path starts
+   * @param directory the base of a relative path
    */
   public static boolean canRun(Path directory, String path) {
     try {
       Path file = directory.resolve(path);
       return Files.isExecutable(file) && !Files.isDirectory(file);
     } catch (InvalidPathException e) {
-      return false; // The locale of this process has no such characters.
+      return false; // The path cannot be encoded in this process's locale.
     }
   }
 }

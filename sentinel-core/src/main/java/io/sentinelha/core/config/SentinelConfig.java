@@ -8,17 +8,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * A configuration that was read and found sound.
+ * A supervisor's parsed and validated configuration.
  *
- * @param defaultUser who may log in
- * @param state what the {@code sentinel} lines and the state file say, complete
- * @param isNewId whether {@code state.myId()} was made up now because no line gives one; it must be
- *     saved before peers hear it
- * @param denyScriptsReconfig what {@code deny-scripts-reconfig} says
- * @param warnings what is allowed but probably not meant; may be empty
- * @param withoutEffect directives for data servers, in the order of reading; may be empty
- * @param origins where each setting was said, by the words that name it: {@code port}, {@code
- *     sentinel myid}, {@code sentinel auth-pass orders}; what no line says is absent
+ * @param state the merged content of the {@code sentinel} lines and the state file
+ * @param isNewId whether {@code state.myId()} was just generated; it must then be saved before it
+ *     is sent to peers
+ * @param warnings settings that are valid but probably unintended
+ * @param withoutEffect data server directives, which a supervisor ignores, in file order
+ * @param origins where each explicit setting appears, by keys such as {@code port}, {@code sentinel
+ *     myid} and {@code sentinel auth-pass orders}
  */
 public record SentinelConfig(
     ServerSettings server,
@@ -36,7 +34,7 @@ public record SentinelConfig(
     origins = Map.copyOf(origins);
   }
 
-  /** A directive and where it stands. */
+  /** A directive and where it appears. */
   public record Mention(Origin origin, String directive) {
 
     @Override
@@ -46,11 +44,11 @@ public record SentinelConfig(
   }
 
   /**
-   * Reads a configuration and changes nothing. For a supervisor that will save, see {@link
-   * ConfigFile#open}.
+   * Loads a configuration without writing anything. A running supervisor uses {@link
+   * ConfigFile#open} instead.
    *
-   * @param newId gives the id of a supervisor that has none: 40 characters
-   * @throws ConfigException with everything that is wrong, in the order of reading
+   * @param newId supplies a 40-character id if the configuration has none
+   * @throws ConfigException with all errors in file order
    */
   public static SentinelConfig read(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
@@ -58,8 +56,8 @@ public record SentinelConfig(
   }
 
   /**
-   * Reads a configuration that is meant for another machine: folders, programs and included files
-   * that are missing on this one are worth a warning.
+   * Loads a configuration for another host: directories, scripts and included files that are
+   * missing on this host are warnings instead of errors.
    */
   public static SentinelConfig readElsewhere(ConfigSource source, Supplier<String> newId)
       throws ConfigException {

@@ -12,16 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the directives that are not about watching come to: how the process listens, logs and runs.
- * Redis' defaults in Sentinel mode hold for what no line says.
+ * The process-level settings of a supervisor: listeners, clients, logging, TLS and users. Defaults
+ * are those of Redis in Sentinel mode.
  *
- * @param requirePass the password that clients must give; also what links to peers log in with when
- *     no {@code sentinel-pass} is set; empty for none
- * @param users who may log in
- * @param tls what is encrypted
- * @param cluster the cluster that this supervisor belongs to, with an agreed list of members; empty
- *     when no directive speaks of one: then others are learned of as Redis Sentinel does it
- * @param podLabels where the master's pod is to be labelled; empty outside Kubernetes
+ * @param requirePass the password for clients, also used for peers unless {@code sentinel-pass} is
+ *     set
+ * @param cluster the membership settings; if empty, peers are discovered as in Redis Sentinel
+ * @param podLabels how to label the master's Kubernetes pod; empty if disabled
  */
 public record ServerSettings(
     Listen listen,
@@ -35,7 +32,7 @@ public record ServerSettings(
     Optional<ClusterSettings> cluster,
     Optional<PodLabels> podLabels) {
 
-  /** Never shows the password: this text may end up in a log. */
+  /** Omits the password, because the text may be logged. */
   @Override
   public String toString() {
     return "ServerSettings["
@@ -46,11 +43,11 @@ public record ServerSettings(
   }
 
   /**
-   * Who may log in, beside what {@code requirepass} says.
+   * The ACL users.
    *
-   * @param rules by name; empty if no line defines a user
-   * @param file as given, relative to {@link Daemon#directory}; empty if users stand in no file
-   * @param allChannels whether a new user has all channels until a rule says otherwise
+   * @param rules the rules of each {@code user} line, by user name
+   * @param file the {@code aclfile}, relative to {@link Daemon#directory}
+   * @param allChannels whether new users may access all channels by default
    */
   public record Users(Map<String, List<String>> rules, Optional<String> file, boolean allChannels) {
 
@@ -58,7 +55,7 @@ public record ServerSettings(
       rules = Collections.unmodifiableMap(new LinkedHashMap<>(rules));
     }
 
-    /** Never shows rules: there are hashes of passwords among them. */
+    /** Omits the rules, which contain password hashes. */
     @Override
     public String toString() {
       return "Users[" + rules.keySet() + ", file=" + file + "]";
@@ -66,11 +63,11 @@ public record ServerSettings(
   }
 
   /**
-   * What is encrypted, and how.
+   * The TLS settings.
    *
-   * @param port for commands over TLS; 0 for none
-   * @param onLinks whether connections to nodes and peers are encrypted
-   * @param directives the others about TLS that were given, by name; files as absolute paths
+   * @param port the TLS port for clients; 0 if disabled
+   * @param onLinks whether connections to data nodes and peers use TLS
+   * @param directives the other explicit {@code tls-*} directives, with absolute paths
    */
   public record Tls(int port, boolean onLinks, Map<String, String> directives) {
 
@@ -78,38 +75,37 @@ public record ServerSettings(
       directives = Map.copyOf(directives);
     }
 
-    /** Whether anything is encrypted; if not, nobody asks what the other directives say. */
+    /** Whether TLS is used at all. If not, the other directives are ignored. */
     public boolean isOn() {
       return port != 0 || onLinks;
     }
 
-    /** Never shows a password. */
+    /** Omits the values, which may be passwords. */
     @Override
     public String toString() {
       return "Tls[port=" + port + ", onLinks=" + onLinks + ", " + directives.keySet() + "]";
     }
   }
 
-  /** The port that peers are told: that of TLS if links use it. */
+  /** The port announced to peers: the TLS port if outgoing connections use TLS. */
   public int announcedPort() {
     return tls.onLinks() && tls.port() != 0 ? tls.port() : listen.port();
   }
 
-  /** Whether there is no way in at all, with which no supervisor starts. */
+  /** Whether no listener is configured, in which case the supervisor refuses to start. */
   public boolean isNowhere() {
     return listen.isNowhere() && tls.port() == 0;
   }
 
   /**
-   * Where commands are accepted.
+   * The plain-text listeners.
    *
-   * @param port from 0 to 65535; 0 for no TCP
-   * @param bind addresses or host names to listen on, in order; one that begins with a dash may be
-   *     unavailable; {@code *} and {@code -::*} for all; none at all means no TCP
-   * @param sourceAddress what outgoing links are bound to; empty for the system's choice
-   * @param backlog connections that the kernel may hold before they are accepted; at least 0
-   * @param unixSocket as given; relative to {@link Daemon#directory}; empty for none
-   * @param unixSocketMode permission bits from 0 to 0777; 0 leaves the choice to the umask
+   * @param port 0 disables TCP
+   * @param bind addresses or host names; a leading dash marks one as optional; {@code *} and {@code
+   *     -::*} mean all; an empty list disables TCP
+   * @param sourceAddress the local address of outgoing connections; empty lets the system choose
+   * @param unixSocket relative to {@link Daemon#directory}
+   * @param unixSocketMode permission bits; 0 leaves them to the umask
    */
   public record Listen(
       int port,
@@ -119,7 +115,7 @@ public record ServerSettings(
       Optional<String> unixSocket,
       int unixSocketMode) {
 
-    /** What to say when there {@linkplain #isNowhere is no way in}. */
+    /** The error message for {@link #isNowhere}. */
     public static final String NOWHERE =
         "configured to listen nowhere: set port and bind, or unixsocket";
 
@@ -127,28 +123,26 @@ public record ServerSettings(
       bind = List.copyOf(bind);
     }
 
-    /** Whether commands are accepted over TCP. */
     public boolean isTcp() {
       return port != 0 && !bind.isEmpty();
     }
 
-    /** Whether there is no way in at all, with which no supervisor starts. */
+    /** Whether neither TCP nor a Unix socket is configured. */
     public boolean isNowhere() {
       return !isTcp() && unixSocket.isEmpty();
     }
   }
 
   /**
-   * How clients are treated.
+   * Limits and options for client connections.
    *
-   * @param protectedMode whether only local clients are served while there is no password
-   * @param most connections at a time; at least 1
-   * @param idleTimeout after which a client is disconnected; zero for never
-   * @param keepalive between probes of an idle connection; zero for none
-   * @param outputLimits for every class of client
-   * @param renamedCommands the new name by the upper-case old one; an empty new name removes the
+   * @param protectedMode whether only local clients are served while no password is set
+   * @param most {@code maxclients}
+   * @param idleTimeout zero to never disconnect idle clients
+   * @param keepalive the TCP keepalive interval; zero to disable
+   * @param renamedCommands new names by upper-case original name; an empty name disables the
    *     command
-   * @param aclLogLength entries that {@code ACL LOG} keeps; at least 0
+   * @param aclLogLength the number of entries that {@code ACL LOG} keeps
    */
   public record Clients(
       boolean protectedMode,
@@ -165,7 +159,7 @@ public record ServerSettings(
     }
   }
 
-  /** Kinds of clients whose output buffers are limited. */
+  /** The client classes of {@code client-output-buffer-limit}. */
   public enum ClientClass {
     NORMAL,
     REPLICA,
@@ -173,23 +167,23 @@ public record ServerSettings(
   }
 
   /**
-   * When a client that reads too slowly is disconnected.
+   * The output buffer sizes at which a slow client is disconnected.
    *
-   * @param hardBytes at once beyond this; 0 for no such limit
-   * @param softBytes beyond this for longer than {@code softTime}; 0 for no such limit
+   * @param hardBytes disconnect immediately above this size; 0 for no limit
+   * @param softBytes disconnect after {@code softTime} above this size; 0 for no limit
    */
   public record OutputLimit(long hardBytes, long softBytes, Duration softTime) {}
 
   /**
-   * Where the log goes.
+   * The log settings.
    *
-   * @param file as given; relative to {@link Daemon#directory}; empty for standard output
+   * @param file relative to {@link Daemon#directory}; empty for standard output
    * @param syslogFacility {@code user} or {@code local0} to {@code local7}
    */
   public record Logging(
       LogLevel level, String file, boolean syslog, String syslogIdent, String syslogFacility) {}
 
-  /** The least important messages that are logged; each level includes those after it. */
+  /** The values of {@code loglevel}, most verbose first. */
   public enum LogLevel {
     DEBUG,
     VERBOSE,
@@ -199,13 +193,12 @@ public record ServerSettings(
   }
 
   /**
-   * How the process runs.
+   * Process management settings.
    *
-   * @param directory absolute; relative names of other settings start from here
-   * @param pidFile as given; relative to {@code directory}; empty for none
-   * @param shutdownTimeout how long a shutdown may wait
-   * @param onSigint what an interrupt adds to a shutdown; empty for the default
-   * @param onSigterm what a termination request adds to a shutdown; empty for the default
+   * @param directory the absolute base of relative paths in other settings
+   * @param pidFile empty for none
+   * @param onSigint the shutdown options for SIGINT; empty for the default
+   * @param onSigterm the shutdown options for SIGTERM; empty for the default
    */
   public record Daemon(
       Path directory,
@@ -222,12 +215,12 @@ public record ServerSettings(
     }
   }
 
-  /** Who is told that the process is ready. */
+  /** The service manager to notify when the process is ready. */
   public enum Supervision {
     NO,
     UPSTART,
     SYSTEMD,
-    /** Whichever of the two the environment speaks of. */
+    /** Detected from the environment. */
     AUTO
   }
 
@@ -240,16 +233,16 @@ public record ServerSettings(
   }
 
   /**
-   * Where figures can be read.
+   * The HTTP listener for metrics, probes and status.
    *
-   * @param port of the HTTP listener, from 0 to 65535; 0 for none
-   * @param bind a literal address
-   * @param tokenFile holds what HTTP clients must show to give orders; empty when none may
-   * @param tls whether it is encrypted as the port for clients is
+   * @param port 0 if disabled
+   * @param bind an IP address
+   * @param tokenFile contains the token for administrative requests; empty disables them
+   * @param tls whether to use HTTPS with the certificates of {@code tls-port}
    */
   public record Metrics(int port, String bind, Optional<Path> tokenFile, boolean tls) {
 
-    /** Plain, and without orders. */
+    /** Plain HTTP without administrative requests. */
     public Metrics(int port, String bind) {
       this(port, bind, Optional.empty(), false);
     }

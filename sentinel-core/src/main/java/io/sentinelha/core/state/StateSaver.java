@@ -8,18 +8,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves what the engine orders, on a thread of its own. An order that waits is replaced by a later
- * one, which contains it.
+ * Saves the engine's durable state on a dedicated thread. Only the newest pending request is kept,
+ * because each request contains the whole state.
  */
 public final class StateSaver implements AutoCloseable {
 
-  /** Told about every save. Returns at once; never throws. */
+  /** Notified after every save. Must not block or throw. */
   public interface Observer {
     Observer NONE = (ok, nanos) -> {};
 
-    /**
-     * @param nanos how long the save took
-     */
+    /** Reports the outcome and duration of a save. */
     void onSave(boolean ok, long nanos);
   }
 
@@ -36,7 +34,9 @@ public final class StateSaver implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param outcomes takes {@code Saved} and {@code SaveFailed}; must return at once
+   * Creates a saver.
+   *
+   * @param outcomes receives {@code Saved} and {@code SaveFailed}; must not block
    */
   public StateSaver(StateStore store, Consumer<Event> outcomes, Observer observer) {
     this.store = store;
@@ -63,14 +63,14 @@ public final class StateSaver implements AutoCloseable {
         rest(System.nanoTime() - start);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Told to stop by whoever stops the process.
+      Thread.currentThread().interrupt(); // The process is shutting down.
     }
     store.keepRoom(false);
   }
 
   /**
-   * Saves that take long leave half of the time to others: what is ordered meanwhile becomes one
-   * save, instead of one for each of hundreds of votes.
+   * After a slow save, pauses for a similar time so that the requests made meanwhile (hundreds of
+   * votes in a mass failover) are batched into one save.
    */
   private synchronized void rest(long nanos) throws InterruptedException {
     if (nanos < SHORT_SAVE_NANOS) {
@@ -82,7 +82,7 @@ public final class StateSaver implements AutoCloseable {
     }
   }
 
-  /** The next order; null when closed and nothing waits. */
+  /** Waits for the next request; returns null when closed and none is pending. */
   private synchronized Effect.@Nullable Save next() throws InterruptedException {
     while (waiting == null && !closed) {
       wait();
@@ -98,13 +98,13 @@ public final class StateSaver implements AutoCloseable {
       store.save(order.state());
       observer.onSave(true, System.nanoTime() - start);
       outcomes.accept(new Event.Saved(order.version()));
-    } catch (IOException | RuntimeException e) { // Without this thread there is never a vote again.
+    } catch (IOException | RuntimeException e) { // The thread must survive: votes depend on it.
       observer.onSave(false, System.nanoTime() - start);
       outcomes.accept(new Event.SaveFailed(order.version(), String.valueOf(e.getMessage())));
     }
   }
 
-  /** Carries out the order that waits, if any, and ends; gives up after half a second. */
+  /** Finishes the pending save, if any, and stops. Waits at most 500 ms. */
   @Override
   public void close() {
     synchronized (this) {

@@ -3,21 +3,17 @@ package io.sentinelha.core.state;
 import io.sentinelha.core.engine.DurableState;
 import java.io.IOException;
 
-/** Where durable state goes. */
+/** Stores a supervisor's durable state: epochs, votes and the monitored topology. */
 @FunctionalInterface
 public interface StateStore {
 
   /**
-   * Makes a state durable. When this returns, a crash of the machine cannot take it back; when it
-   * throws, what was durable before still is.
+   * Saves the state so that it survives a host crash. On failure the previous state stays intact.
    *
-   * @throws IOException saying what, where, why, and what to do
+   * @throws IOException with the file, the cause and a remedy
    */
   void save(DurableState state) throws IOException;
 
-  /**
-   * Whether room is to be kept for the next saves, so that they do not fail when others fill the
-   * disk. Does what it can.
-   */
+  /** Reserves or releases disk space for future saves, on a best-effort basis. */
   default void keepRoom(boolean on) {}
 }

@@ -1,9 +1,6 @@
 /**
- * Durable state: what must be on disk before it is spoken of. One thread saves, always the newest
- * state, so that changes which come while the disk is busy become one save.
- *
- * <p>Where and how is saved is behind {@link io.sentinelha.core.state.StateStore}; what the state
- * means is not known here. Used by {@code runtime}.
+ * Persists the state that must be on disk before the supervisor announces it. One thread always
+ * saves the newest state, so changes made during a save are batched into the next one.
  */
 @NullMarked
 package io.sentinelha.core.state;

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that is complete or not there: written under another name, synced, renamed, and the folder
- * synced.
+ * Streams a snapshot or AOF base to a temporary file and then commits it atomically, so that the
+ * target is either complete or unchanged.
  */
 public final class NewFile implements SnapshotOutput {
 
   private static final Logger log = LoggerFactory.getLogger(NewFile.class);
   private static final int BUFFER = 64 << 10;
 
-  /** Synced so often, so that the last sync, which somebody waits for, is short. */
+  /** Syncing at this interval keeps the final fsync, which the caller waits for, short. */
   private static final long SYNC_EVERY = 4 << 20;
 
   private final Path temporary;
@@ -47,7 +47,7 @@ public final class NewFile implements SnapshotOutput {
     return new NewFile(temporary, target, syncsOften, channel);
   }
 
-  /** Writes a small one. */
+  /** Writes and commits a small file in one call. */
   public static void write(Path temporary, Path target, byte[] content) throws IOException {
     NewFile file = open(temporary, target, false);
     boolean done = false;
@@ -118,7 +118,7 @@ public final class NewFile implements SnapshotOutput {
     }
   }
 
-  /** Makes renamed and new files of a folder last. */
+  /** Makes the renames and new files in a directory durable. */
   public static void syncFolder(Path folder) throws IOException {
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       channel.force(true);

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** Judges what single lines about the cluster cannot show. */
+/** Validates the cluster directives as a whole: missing, conflicting and unsafe values. */
 public final class ClusterCheck {
 
   private static final int SHORT_SECRET = 16;
@@ -27,9 +27,9 @@ public final class ClusterCheck {
   }
 
   /**
-   * Everything that is the matter; values that cannot be read are passed over.
+   * Returns all errors and warnings. Values that failed to parse are skipped.
    *
-   * @param directory where relative names of files start
+   * @param directory the base of relative paths
    */
   public static List<Finding> of(ClusterDraft draft, Path directory) {
     ClusterCheck check = new ClusterCheck(draft);
@@ -98,7 +98,7 @@ public final class ClusterCheck {
     }
   }
 
-  /** Two with one number on one host: the second one could not listen. */
+  /** Warns if two seeds on one host map to the same port. */
   private void samePlace() {
     Map<String, NodeName> places = new HashMap<>();
     for (NodeName seed : draft.find(ClusterKeys.SEEDS).orElse(List.of())) {
@@ -136,7 +136,7 @@ public final class ClusterCheck {
     }
   }
 
-  /** Options of other ways to search. */
+  /** Warns about options of a discovery method that is not in use. */
   private void searches() {
     if (draft.isUnreadable(ClusterKeys.DISCOVERY)) {
       return;
@@ -180,7 +180,7 @@ public final class ClusterCheck {
     together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
   }
 
-  /** The service account's token must not be read on the way. */
+  /** The service account token must not be sent in clear text by accident. */
   private void token() {
     draft
         .find(ClusterKeys.K8S_SERVER)
@@ -203,7 +203,7 @@ public final class ClusterCheck {
     }
   }
 
-  /** Numbers with which a part of the members could act as if it were all of them. */
+  /** Warns about thresholds low enough to allow a split brain. */
   private void numbers() {
     if (draft.isUnreadable(ClusterKeys.DISCOVERY) || draft.isUnreadable(ClusterKeys.SEEDS)) {
       return;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What has been said about the cluster. Of two values of one directive the later counts. */
+/** Collects the cluster directives while a configuration is read. The last value wins. */
 public final class ClusterDraft {
 
   private final Map<String, String> texts = new HashMap<>();
@@ -20,8 +20,8 @@ public final class ClusterDraft {
   private Optional<BadValue> badNode = Optional.empty();
 
   /**
-   * Takes a value if it can be read. A node's name is judged later: without a cluster it may be
-   * anything.
+   * Validates and stores a value. An invalid {@code node.name} is reported later, because it is
+   * ignored when no cluster is configured.
    */
   public void say(ClusterKey<?> key, String text) throws BadValue {
     try {
@@ -47,13 +47,13 @@ public final class ClusterDraft {
     texts.put(key.name(), isEmpty ? "" : text);
   }
 
-  /** Whether there is to be a cluster. */
+  /** Whether any {@code cluster.*} directive is set. */
   public boolean isOn() {
     return texts.keySet().stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX))
         || unreadable.stream().anyMatch(name -> name.startsWith(ClusterKeys.PREFIX));
   }
 
-  /** What is wrong with this supervisor's name. */
+  /** The error in {@code node.name}, if any. */
   Optional<BadValue> badNode() {
     return badNode;
   }
@@ -62,12 +62,12 @@ public final class ClusterDraft {
     return texts.containsKey(key.name());
   }
 
-  /** Whether a value was given that cannot be read, so that nothing can be said about it. */
+  /** Whether the directive was set to an invalid value. */
   boolean isUnreadable(ClusterKey<?> key) {
     return unreadable.contains(key.name());
   }
 
-  /** What was said, or else the standard; empty when there is neither. */
+  /** The configured value or the default; empty if there is neither. */
   <T> Optional<T> find(ClusterKey<T> key) {
     String text = texts.getOrDefault(key.name(), key.standard());
     try {
@@ -81,7 +81,7 @@ public final class ClusterDraft {
     return find(key).orElseThrow(() -> new IllegalStateException(key.name() + " has no value"));
   }
 
-  /** What must be given and is not. */
+  /** The required directives that are not set. */
   List<ClusterKey<?>> missing() {
     Search search = get(ClusterKeys.DISCOVERY);
     return ClusterKeys.ALL.stream()
@@ -100,7 +100,7 @@ public final class ClusterDraft {
         get(ClusterKeys.LISTEN_MAX));
   }
 
-  /** The seeds, each with its port where that follows from its name, so that none counts twice. */
+  /** The seeds with their computed ports, so that two spellings of one node count once. */
   Set<NodeName> seeds() {
     Set<NodeName> distinct = new HashSet<>();
     find(ClusterKeys.SEEDS).orElse(List.of()).forEach(seed -> distinct.add(withPort(seed)));
@@ -113,7 +113,7 @@ public final class ClusterDraft {
     return port == 0 ? node : new NodeName(node.name(), node.host(), port);
   }
 
-  /** The fewest nodes that can found the cluster without another part of it doing so too. */
+  /** The smallest {@code bootstrap-expect} that prevents two clusters from being formed. */
   int safeBootstrap() {
     return switch (get(ClusterKeys.DISCOVERY)) {
       case MANUAL -> 1;
@@ -127,11 +127,11 @@ public final class ClusterDraft {
   }
 
   /**
-   * What it comes to.
+   * Builds the settings.
    *
-   * @param directory where relative names of files start
-   * @return empty when nothing was said about a cluster, or something is missing that is given on
-   *     the machine for which the file is meant
+   * @param directory the base of relative paths
+   * @return empty if no cluster is configured or a required directive is missing, which is allowed
+   *     when checking a file for another host
    */
   public Optional<ClusterSettings> settings(Path directory) {
     if (!isOn() || !missing().isEmpty()) {

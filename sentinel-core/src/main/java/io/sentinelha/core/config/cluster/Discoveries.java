@@ -4,7 +4,7 @@ import io.sentinelha.core.cluster.Discovery;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Makes a {@link Discovery} of what was said about it. */
+/** Builds the {@link Discovery} settings from the cluster directives. */
 final class Discoveries {
 
   private Discoveries() {}

@@ -3,25 +3,23 @@ package io.sentinelha.core.config.cluster;
 import java.util.Optional;
 
 /**
- * Something that no single line shows to be wrong.
+ * An error or warning from validating the cluster directives as a whole.
  *
- * @param directive whose line is to be looked at; it may be the one that is missing
- * @param rule the rest of a sentence about it
- * @param value what stands there; empty when it says nothing or must not be shown
+ * @param directive the directive concerned, which may be missing from the file
+ * @param rule the message, worded to follow the directive's name
+ * @param value the offending value; empty if irrelevant or secret
  */
 public record Finding(Weight weight, String directive, String rule, Optional<String> value) {
 
-  /** What follows from it. */
+  /** The severity of a finding. */
   public enum Weight {
-    /** No supervisor starts so. */
+    /** Prevents the start. */
     ERROR,
-    /** The same, unless the machine that the file is meant for has what is missing on this one. */
+    /** Prevents the start, but is only a warning when checking a file for another host. */
     ERROR_HERE,
-    /** It is hardly meant. */
     WARNING
   }
 
-  /** Whether a supervisor starts all the same. */
   public boolean isWarning(boolean elsewhere) {
     return weight == Weight.WARNING || (elsewhere && weight == Weight.ERROR_HERE);
   }

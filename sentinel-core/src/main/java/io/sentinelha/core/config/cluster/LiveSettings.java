@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What can be changed about a cluster while its members run, each on its own member. */
+/**
+ * Reads and changes the cluster settings that can be set at run time, separately on each member.
+ */
 public final class LiveSettings {
 
   private static final List<ClusterKey<?>> ALL =
@@ -16,12 +18,12 @@ public final class LiveSettings {
 
   private LiveSettings() {}
 
-  /** Whether a name is that of a directive about the cluster, changeable or not. */
+  /** Whether the name is a cluster directive, changeable or not. */
   public static boolean isAboutCluster(String name) {
     return ClusterKeys.ALL.stream().anyMatch(key -> key.name().equals(name));
   }
 
-  /** What holds now, by the names of the directives, as a file would say it. */
+  /** The current values by directive, in configuration file syntax. */
   public static Map<String, String> texts(ClusterSettings now) {
     Map<String, String> texts = new LinkedHashMap<>();
     texts.put(ClusterKeys.AUTOHEAL.name(), text(now.autoheal()));
@@ -45,7 +47,7 @@ public final class LiveSettings {
     return count == 0 ? "" : count + unit;
   }
 
-  /** Why a directive about the cluster cannot get this value now; the same words as for a file. */
+  /** Returns the error message if the directive cannot be set to this value at run time. */
   public static Optional<String> objection(String name, String value) {
     Optional<ClusterKey<?>> live = ALL.stream().filter(key -> key.name().equals(name)).findFirst();
     if (live.isEmpty()) {
@@ -61,9 +63,9 @@ public final class LiveSettings {
   }
 
   /**
-   * The settings with other values.
+   * Returns the settings with new values.
    *
-   * @param values by name, without an {@link #objection}; others than these are passed over
+   * @param values by directive, already checked with {@link #objection}; other names are ignored
    */
   public static ClusterSettings change(ClusterSettings now, Map<String, String> values) {
     ClusterDraft draft = new ClusterDraft();

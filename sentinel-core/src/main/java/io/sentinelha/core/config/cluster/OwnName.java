@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Compares a supervisor's name with the one under which others will find it. Where the two differ,
- * nobody can connect, and it would take itself for somebody else.
+ * Checks that {@code node.name} matches the name under which discovery reports this supervisor.
+ * Otherwise peers could not connect, and the supervisor would mistake itself for a peer.
  */
 final class OwnName {
 
@@ -31,7 +31,7 @@ final class OwnName {
       case STATIC -> name.amongSeeds();
       case DNS -> name.asDnsSays();
       case K8S -> name.asKubernetesSays();
-      default -> {} // Others are told the name.
+      default -> {} // These methods publish the configured name.
     }
     return name.found;
   }

@@ -2,7 +2,7 @@ package io.sentinelha.core.config.cluster;
 
 import java.util.Locale;
 
-/** The ways of looking for others, as {@code cluster.discovery} names them. */
+/** The values of {@code cluster.discovery}. */
 enum Search {
   MANUAL,
   STATIC,
@@ -15,7 +15,7 @@ enum Search {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Whether it can find any number of nodes, so that nobody knows what more than half is. */
+  /** Whether the number of nodes is unknown in advance, so that no majority can be derived. */
   boolean isOpen() {
     return this != MANUAL && this != STATIC;
   }

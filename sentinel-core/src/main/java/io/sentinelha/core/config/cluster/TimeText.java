@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A time with units, as {@code 500ms} or {@code 1m30s}. */
+/** Parses durations with units, such as {@code 500ms} or {@code 1m30s}. */
 public final class TimeText {
 
-  /** In milliseconds. */
+  /** Milliseconds per unit. */
   public static final Map<String, Long> UNITS =
       Map.of("ms", 1L, "s", 1_000L, "m", 60_000L, "h", 3_600_000L, "d", 86_400_000L);
 
@@ -20,7 +20,7 @@ public final class TimeText {
 
   private TimeText() {}
 
-  /** Sums up what stands before each unit; empty when there is more or less than that. */
+  /** Returns the duration, or empty if the text is malformed or exceeds 1000 days. */
   public static Optional<Duration> read(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     if (!PARTS.matcher(lower).matches()) {

@@ -17,7 +17,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the values of directives about the cluster. */
+/** Parsers for the values of cluster directives. */
 final class Values {
 
   static final int HIGHEST_PORT = 65_535;
@@ -29,7 +29,7 @@ final class Values {
 
   private Values() {}
 
-  /** A name that may be part of a path or an address. */
+  /** A name that is safe to use in a path or URL. */
   static String word(String text) throws BadValue {
     if (!WORD.matcher(text).matches()) {
       throw new BadValue("must be made of letters, digits, '.', '_' and '-'", text);
@@ -53,7 +53,7 @@ final class Values {
     return text;
   }
 
-  /** The end of host names; a dot in front of it makes no difference. */
+  /** A domain suffix; a leading dot is ignored. */
   static String suffix(String text) throws BadValue {
     return text.isEmpty() ? text : host(text.startsWith(".") ? text.substring(1) : text);
   }
@@ -102,7 +102,6 @@ final class Values {
     return text.equalsIgnoreCase("off") || text.equalsIgnoreCase("no");
   }
 
-  /** A time that is at least this long. */
   static Reading<Duration> time(Duration least) {
     return text -> {
       Duration time = TimeText.read(text).orElseThrow(() -> new BadValue("must be " + TIME, text));
@@ -113,7 +112,7 @@ final class Values {
     };
   }
 
-  /** On, off or a time; zero for off. */
+  /** On, off or a duration; off is zero. */
   static Reading<Duration> timeOrSwitch(Duration on) {
     return text -> {
       if (isOn(text)) {
@@ -125,7 +124,7 @@ final class Values {
     };
   }
 
-  /** One of the names of an enumeration, in any case. */
+  /** An enum constant, case-insensitive. */
   static <E extends Enum<E>> Reading<E> choice(E[] values) {
     List<E> all = List.of(values);
     return text ->
@@ -141,7 +140,7 @@ final class Values {
         .collect(Collectors.joining(", "));
   }
 
-  /** Values with commas or blanks between them. */
+  /** A list separated by commas or spaces. */
   static <T> Reading<List<T>> list(Reading<T> one) {
     return text -> {
       List<T> all = new ArrayList<>();
@@ -166,7 +165,7 @@ final class Values {
     return address(text);
   }
 
-  /** An amount of memory, of which nothing but its form matters. */
+  /** A memory size. Only the syntax is checked, because the value is unused. */
   static String size(String text) throws BadValue {
     if (!SIZE.matcher(text).matches()) {
       throw new BadValue("must be a size such as 16KB", text);
@@ -174,7 +173,7 @@ final class Values {
     return text;
   }
 
-  /** The address of an HTTP server. A login in it is refused, and not repeated. */
+  /** An HTTP or HTTPS URL. One with credentials is rejected without being echoed. */
   static URI url(String text) throws BadValue {
     if (text.indexOf('@') >= 0) {
       throw new BadValue("must be addresses without a login in them");

@@ -8,13 +8,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Environment variables that say what directives about the cluster say: {@code SENTINEL_} and the
- * directive's name in capitals, with two underscores for a dot and one for a dash. One that is
- * empty says nothing; ends of lines behind a value, which many secrets are stored with, are no part
- * of it.
+ * Cluster directives given as environment variables: {@code SENTINEL_} plus the directive in upper
+ * case, with two underscores for a dot and one for a dash. Empty variables are ignored, and
+ * trailing newlines, common in stored secrets, are stripped.
  *
- * <p>The two that everybody needs may be written with single underscores too. Others may not:
- * Kubernetes makes variables like {@code SENTINEL_CLUSTER_PORT} of the names of services.
+ * <p>Only {@code node.name} and {@code cluster.secret} also accept single underscores, because
+ * Kubernetes generates variables such as {@code SENTINEL_CLUSTER_PORT} from service names.
  */
 public final class Variables {
 
@@ -30,20 +29,20 @@ public final class Variables {
   private Variables() {}
 
   /**
-   * A variable that stands for a line.
+   * A variable and the directive that it sets.
    *
-   * @param directive its name; perhaps of none that there is
+   * @param directive derived from the variable's name, so it may be unknown
    */
   public record Setting(String variable, String directive, String value) {
 
-    /** Never shows the value, which may be the secret. */
+    /** Omits the value, which may be the cluster secret. */
     @Override
     public String toString() {
       return variable;
     }
   }
 
-  /** Finds them among all variables of a process. */
+  /** Extracts the cluster variables from a process environment. */
   public static Variables of(Map<String, String> environment) {
     Map<String, String> given = new TreeMap<>(environment);
     given.replaceAll((name, value) -> value.replaceFirst("[\\r\\n]+$", ""));
@@ -64,15 +63,11 @@ public final class Variables {
     return variables;
   }
 
-  /**
-   * Whether a variable is meant for one supervisor alone, so that others which it starts must not
-   * get it.
-   */
+  /** Whether a variable configures one supervisor and must not be inherited by those it starts. */
   public static boolean isPersonal(String name) {
     return name.startsWith(START + "CLUSTER_") || name.startsWith(START + "NODE_");
   }
 
-  /** The variable for a directive. */
   static String nameOf(ClusterKey<?> key) {
     String name = key.name().replace(".", "__").replace('-', '_');
     return START + name.toUpperCase(Locale.ROOT);
@@ -113,17 +108,17 @@ public final class Variables {
     return List.copyOf(settings);
   }
 
-  /** What is wrong, by variable, as the rest of a sentence about it. */
+  /** Error messages by variable, worded to follow the variable's name. */
   public Map<String, String> errors() {
     return errors;
   }
 
-  /** What is hardly meant, in the same form. */
+  /** Warnings, in the same form as {@link #errors}. */
   public Map<String, String> warnings() {
     return warnings;
   }
 
-  /** Never shows values. */
+  /** Omits the values. */
   @Override
   public String toString() {
     return settings.toString();

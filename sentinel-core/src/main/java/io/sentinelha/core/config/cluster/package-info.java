@@ -1,10 +1,7 @@
 /**
- * The {@code node.name} and {@code cluster.*} directives, and the environment variables that stand
- * for them: how each value is read, what they say together, and the {@link
- * io.sentinelha.core.cluster.ClusterSettings} that they come to.
- *
- * <p>Knows nothing of files and lines: package {@code config} finds the directives and names the
- * places of mistakes.
+ * Parses and validates {@code node.name}, the {@code cluster.*} directives and their environment
+ * variables into {@link io.sentinelha.core.cluster.ClusterSettings}. Files and line numbers are
+ * handled by the parent package.
  */
 @NullMarked
 package io.sentinelha.core.config.cluster;

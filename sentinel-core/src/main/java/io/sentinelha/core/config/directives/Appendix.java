@@ -3,8 +3,8 @@ package io.sentinelha.core.config.directives;
 import java.util.List;
 
 /**
- * Lines that follow the main file.
+ * Configuration lines that follow the main file: standard input, environment or command line.
  *
- * @param numbered whether a line number helps whoever looks for the line
+ * @param numbered whether messages include line numbers
  */
 public record Appendix(String name, List<String> lines, boolean numbered) {}

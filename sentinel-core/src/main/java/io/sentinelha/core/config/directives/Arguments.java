@@ -22,10 +22,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The words after a directive's name, read as what the directive wants.
+ * The arguments of a directive, with typed and validating accessors.
  *
- * <p>A label says which of several arguments is meant: with it a rule reads "must have quorum > 0",
- * without it "must be > 0".
+ * <p>A label names one of several arguments in error messages: "must have quorum > 0" instead of
+ * "must be > 0".
  */
 public final class Arguments {
 
@@ -43,14 +43,10 @@ public final class Arguments {
 
   private final List<String> words;
 
-  /** Hears of numbers that are loosely written; without it they are refused. */
+  /** Receives warnings about non-canonical numbers. If absent, such numbers are errors. */
   private final Optional<Consumer<BadValue>> slips;
 
-  /**
-   * Takes byte strings.
-   *
-   * @see Words
-   */
+  /** Wraps byte strings; see {@link Words}. */
   public Arguments(List<String> words) {
     this(words, Optional.empty());
   }
@@ -60,12 +56,12 @@ public final class Arguments {
     this.slips = slips;
   }
 
-  /** The same, but a {@link LooseNumber} is taken, with a warning. */
+  /** Returns a copy that accepts a {@link LooseNumber} with a warning. */
   public Arguments forgiving(Consumer<BadValue> warnings) {
     return new Arguments(words, Optional.of(warnings));
   }
 
-  /** Takes text. */
+  /** Wraps decoded text. */
   public static Arguments ofText(List<String> words) {
     return new Arguments(words.stream().map(Words::toBytes).toList());
   }
@@ -78,7 +74,6 @@ public final class Arguments {
     return new Arguments(words.subList(index, words.size()), slips);
   }
 
-  /** Checks the number of arguments. */
   public void requireCount(int least, int most, String form) throws BadValue {
     if (words.size() < least || words.size() > most) {
       String count = words.size() == 1 ? "1 argument" : words.size() + " arguments";
@@ -108,7 +103,7 @@ public final class Arguments {
     return all;
   }
 
-  /** A value that may be any bytes, such as a password. */
+  /** A value that need not be UTF-8, such as a password. */
   String value(int index) {
     return Words.toAnyText(words.get(index));
   }
@@ -118,8 +113,7 @@ public final class Arguments {
   }
 
   /**
-   * The words within the only word, for a directive that takes any number of them: Redis reads
-   * {@code bind "127.0.0.1 -::1"} so.
+   * Splits a single quoted argument into several, as Redis does for {@code bind "127.0.0.1 -::1"}.
    */
   public Arguments unquoted() {
     Optional<List<String>> within =
@@ -137,7 +131,7 @@ public final class Arguments {
     return text;
   }
 
-  /** The name of a file that this process can read; empty for an empty argument. */
+  /** The path of a readable file; empty for an empty argument. */
   Optional<String> readableFile(int index, Path directory) throws BadValue {
     String name = line(index, "");
     if (!name.isEmpty() && !Files.isReadable(directory.resolve(name))) {
@@ -189,7 +183,7 @@ public final class Arguments {
     }
   }
 
-  /** Digits, after a minus perhaps, without superfluous zeros. */
+  /** Parses an optionally negative integer without leading zeros. */
   private static BigInteger wholeNumber(String text, String must) throws BadValue {
     int first = text.startsWith("-") ? 1 : 0;
     boolean digits = text.length() > first;
@@ -204,7 +198,7 @@ public final class Arguments {
     return new BigInteger(text);
   }
 
-  /** A time or a count, in the range in which Redis reads one. */
+  /** An integer from {@code least} to 2^31 - 1, the range that Redis accepts. */
   int natural(int index, int least) throws BadValue {
     return (int) integer(index, "", least, Integer.MAX_VALUE);
   }
@@ -221,7 +215,7 @@ public final class Arguments {
     return isFirst(text(index), "yes", "no");
   }
 
-  /** Which of two words a value is, in any case. */
+  /** Whether the value is {@code one} rather than {@code other}, ignoring case. */
   static boolean isFirst(String value, String one, String other) throws BadValue {
     if (!value.equalsIgnoreCase(one) && !value.equalsIgnoreCase(other)) {
       throw new BadValue("must be " + one + " or " + other, value);
@@ -229,7 +223,7 @@ public final class Arguments {
     return value.equalsIgnoreCase(one);
   }
 
-  /** One of several words, in any case. */
+  /** One of several keywords, ignoring case. */
   <T> T choice(int index, Map<String, T> choices) throws BadValue {
     T chosen = choices.get(text(index).toLowerCase(Locale.ROOT));
     if (chosen == null) {
@@ -238,7 +232,7 @@ public final class Arguments {
     return chosen;
   }
 
-  /** What {@link #choice} wants, in the order in which a message lists it. */
+  /** Builds the map for {@link #choice}, in the order in which error messages list it. */
   static <T> Map<String, T> choices(List<T> values, Function<T, String> name) {
     Map<String, T> choices = new LinkedHashMap<>();
     values.forEach(value -> choices.put(name.apply(value), value));
@@ -280,8 +274,8 @@ public final class Arguments {
   }
 
   /**
-   * An epoch. One beyond {@link Epoch#MAX} was not reached by elections: earlier versions of Redis
-   * adopt any number that a peer claims, and then no later election can exceed it.
+   * An epoch up to {@link Epoch#MAX}. Elections cannot reach a higher one, but older Redis versions
+   * adopt any epoch that a peer claims, after which no election can exceed it.
    */
   Epoch epoch(int index) throws BadValue {
     String text = text(index);

@@ -5,18 +5,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A configuration as one sequence of statements, every included file in its place.
+ * All statements of a configuration in reading order, with includes expanded.
  *
- * @param faults lines that could not be split, and {@code include} and {@code dir} that fail
- * @param directory what {@code dir} came to at the end
+ * @param faults syntax errors and failed {@code include} and {@code dir} directives
+ * @param directory the final value of {@code dir}
  */
 public record Expansion(List<Statement> statements, List<Fault> faults, Path directory) {
 
-  /**
-   * A line that is wrong.
-   *
-   * @param position in the order of reading, over all files
-   * @param blame as in {@link Statement}
-   */
+  /** An error with its {@code position} and {@code blame}, as defined in {@link Statement}. */
   public record Fault(int position, int blame, Problem problem) {}
 }

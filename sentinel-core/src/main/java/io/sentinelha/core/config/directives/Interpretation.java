@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What a sequence of statements came to. */
+/** The mutable result of applying statements: the drafts, their origins, errors and warnings. */
 public final class Interpretation {
 
-  /** Stands for an id that no line gives, where only a comparison needs one. */
+  /** A placeholder for a missing supervisor id, used only in comparisons. */
   public static final String NO_ID = "";
 
   public final ServerDraft server;
@@ -26,13 +26,13 @@ public final class Interpretation {
   public final List<Problem> warnings = new ArrayList<>();
   public final List<SentinelConfig.Mention> withoutEffect = new ArrayList<>();
 
-  /** Where each setting was said last, by the words of its line that name it. */
+  /** Where each setting was last set; keyed as in {@code SentinelConfig.origins}. */
   public final Map<String, Origin> origins = new LinkedHashMap<>();
 
-  /** The arguments of each server directive, as text; of several lines all where each counts. */
+  /** The arguments of each server directive: its last line, or all lines for {@code user}. */
   public final Map<String, List<List<String>>> serverArguments = new LinkedHashMap<>();
 
-  /** Primaries that only lines outside the main file speak of, and that no line defines. */
+  /** Masters without a {@code monitor} line that lines outside the main file refer to. */
   public final Set<String> undefined = new LinkedHashSet<>();
 
   private final List<Expansion.Fault> faults = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class Interpretation {
     faults.add(new Expansion.Fault(statement.position(), statement.blame(), problem));
   }
 
-  /** A problem with a server directive, at the line that set it last. */
+  /** Creates a problem located at the line that last set a server directive. */
   Problem problem(String directive, String rule) {
     Origin origin = origins.getOrDefault(directive, Origin.file("state file"));
     return new Problem(origin, directive, Optional.empty(), rule, Optional.empty());
@@ -66,7 +66,7 @@ public final class Interpretation {
     warnings.add(new Problem(origin, directive, primary, rule, Optional.empty()));
   }
 
-  /** Everything that is wrong, in the order of reading. */
+  /** All errors, in reading order. */
   public List<Problem> problems() {
     return faults.stream()
         .sorted(Comparator.comparingInt(Expansion.Fault::position))
@@ -74,14 +74,14 @@ public final class Interpretation {
         .toList();
   }
 
-  /** Indexes of lines of the main file that keep the configuration from being read. */
+  /** The indexes of the main file's lines that cause errors. */
   public Set<Integer> brokenLines() {
     Set<Integer> lines = new TreeSet<>();
     faults.stream().map(Expansion.Fault::blame).filter(line -> line >= 0).forEach(lines::add);
     return lines;
   }
 
-  /** The state that the lines say, without an id if they give none. */
+  /** The configured state, with {@link #NO_ID} if no id is set. */
   public DurableState stateOf() {
     return state.freeze(state.myId.orElse(NO_ID));
   }

@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number in a {@code sentinel} line as people and templates write it. Redis Sentinel starts with
- * all of these, because it reads the first digits and no further: {@code 30s} is 30 milliseconds
- * there, and healthy masters are failed over. Here it means what it says.
+ * A non-canonical number in a {@code sentinel} line, such as {@code 30s} or {@code 5,000}. Redis
+ * Sentinel reads only the leading digits, so {@code 30s} means 30 ms there and causes spurious
+ * failovers. Here the whole text is interpreted.
  *
- * @param value what is meant
- * @param firstDigits what Redis Sentinel makes of it
+ * @param value the intended value
+ * @param firstDigits the value that Redis Sentinel would use
  */
 record LooseNumber(BigInteger value, BigInteger firstDigits) {
 
@@ -24,7 +24,7 @@ record LooseNumber(BigInteger value, BigInteger firstDigits) {
           "\\+?(?<number>(?<first>[0-9]{1,20})(?:[,_][0-9]{3}){0,6}(?:\\.[0-9]{1,20})?"
               + "(?:e\\+?[0-9]{1,2})?)(?<unit>[a-z]{0,3})[;,]?(?:#.*)?");
 
-  /** In much of the world that is five thousand. */
+  /** In many locales, {@code 5.000} means five thousand. */
   private static final Pattern AMBIGUOUS = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}");
 
   private static final Pattern LONG_UNIT =
@@ -32,12 +32,12 @@ record LooseNumber(BigInteger value, BigInteger firstDigits) {
           "(?<=[0-9])(?:(ms)(?:ecs?)?|(m)illi(s)(?:econds?)?|(s)ec(?:ond)?s?|(m)in(?:ute)?s?"
               + "|(h)(?:ou)?rs?|(d)ays?)(?![a-z])");
 
-  /** Empty if it is no whole number, or if nobody can know which. */
+  /** Parses a count; empty if it is not an integer or is ambiguous. */
   static Optional<LooseNumber> count(String text) {
     return read(text.strip().toLowerCase(Locale.ROOT), Map.of());
   }
 
-  /** The same for a time, in milliseconds. */
+  /** Parses a duration into milliseconds. */
   static Optional<LooseNumber> millis(String text) {
     String brief =
         LONG_UNIT.matcher(text.strip().toLowerCase(Locale.ROOT)).replaceAll("$1$2$3$4$5$6$7");
@@ -70,7 +70,7 @@ record LooseNumber(BigInteger value, BigInteger firstDigits) {
         : Optional.of(new LooseNumber(meant.toBigInteger(), new BigInteger(parts.group("first"))));
   }
 
-  /** The warning. */
+  /** The text of the warning. */
   String rule() {
     return "should be written as "
         + value

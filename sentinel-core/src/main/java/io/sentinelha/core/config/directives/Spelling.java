@@ -1,17 +1,17 @@
 package io.sentinelha.core.config.directives;
 
-/** How alike two words are. */
+/** Measures edit distance, to suggest a directive for a misspelled name. */
 final class Spelling {
 
   private Spelling() {}
 
-  /** Whether one word may be a slip of the pen for the other. */
+  /** Whether {@code from} could be a typo for {@code to}. */
   static boolean isNear(String from, String to) {
     int tolerance = from.length() < 6 ? 1 : from.length() / 4;
     return Math.abs(from.length() - to.length()) <= tolerance && distance(from, to) <= tolerance;
   }
 
-  /** How many characters must be changed, added, left out or swapped with their neighbour. */
+  /** The number of substitutions, insertions, deletions and adjacent transpositions. */
   static int distance(String from, String to) {
     int[][] steps = new int[from.length() + 1][to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {

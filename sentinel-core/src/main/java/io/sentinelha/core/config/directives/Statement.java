@@ -4,15 +4,15 @@ import io.sentinelha.core.config.Origin;
 import java.util.List;
 
 /**
- * A line that says something.
+ * A configuration line, split into a directive name and its arguments.
  *
- * @param position in the order of reading, over all files
- * @param mainLine its index among the lines of the main file, counted from 0; negative when it
- *     stands elsewhere (an included file, the command line) and so cannot be rewritten
- * @param blame index of the main line that must go if this is wrong: its own, or that of the
- *     include line that led here after the start; negative for none
- * @param name the first word, in lower case
- * @param arguments the other words, as byte strings
+ * @param position its index in reading order, across all files
+ * @param mainLine its 0-based line in the main file; negative if it comes from another source and
+ *     cannot be rewritten
+ * @param blame the main file's line to comment out if the statement is invalid: its own line, or an
+ *     {@code include} that was added after the start; negative for none
+ * @param name in lower case
+ * @param arguments byte strings
  */
 public record Statement(
     int position, Origin origin, int mainLine, int blame, String name, List<String> arguments) {

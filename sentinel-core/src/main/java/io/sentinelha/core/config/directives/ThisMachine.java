@@ -4,8 +4,8 @@ import io.sentinelha.core.config.Problem;
 import java.util.Set;
 
 /**
- * What a configuration wants of the machine that it is read on. A file may be judged on another
- * one, where it is no fault of the file if that is missing.
+ * Identifies errors that depend on the local host, such as a missing directory or script. They are
+ * only warnings when a file for another host is checked.
  */
 public final class ThisMachine {
 
@@ -20,7 +20,6 @@ public final class ThisMachine {
 
   private ThisMachine() {}
 
-  /** Whether the machine is to blame, and not the file. */
   public static boolean isToBlame(Problem problem) {
     boolean isInclude =
         problem.directive().equals("include") && problem.rule().startsWith("cannot be read");

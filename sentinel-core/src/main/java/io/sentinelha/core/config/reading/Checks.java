@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds what is allowed and yet hardly meant. */
+/** Warns about settings that are valid but probably unintended. */
 final class Checks {
 
   private final Interpretation result;
@@ -25,7 +25,7 @@ final class Checks {
     this.result = result;
   }
 
-  /** Adds warnings about values that do not go together. */
+  /** Warns about values that conflict with each other. */
   static void checkValues(Interpretation result) {
     Checks checks = new Checks(result);
     checks.passwordThatIsNotAsked();
@@ -39,7 +39,7 @@ final class Checks {
     }
   }
 
-  /** Adds warnings about the file itself. */
+  /** Warns about the permissions and location of the main file. */
   static void checkFile(Interpretation result, Sources sources) throws ConfigException {
     Checks checks = new Checks(result);
     try {
@@ -75,7 +75,7 @@ final class Checks {
             .anyMatch(primary -> primary.settings.auth().password().isPresent());
   }
 
-  /** Redis writes a user line for a password, and from then on the line is what counts. */
+  /** A {@code user default} line, which Redis writes by itself, overrides {@code requirepass}. */
   private void passwordThatIsNotAsked() {
     Optional<DefaultUser> user = result.server.defaultUser;
     Optional<String> password = result.server.requirePass;
@@ -102,7 +102,9 @@ final class Checks {
     }
   }
 
-  /** Redis Sentinel does not start with such a file; what it means is plain. */
+  /**
+   * Redis Sentinel rejects host names without {@code resolve-hostnames yes}; here it is implied.
+   */
   private void namesWithoutLeave() {
     DurableState state = result.stateOf();
     if (state.identity().resolvesNames() && !result.state.resolvesNames) {

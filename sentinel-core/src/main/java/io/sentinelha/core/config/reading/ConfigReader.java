@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads a configuration from beginning to end. */
+/** Loads a supervisor's configuration: reads all sources, merges the state file and validates. */
 public final class ConfigReader {
 
   private final Sources sources;
@@ -37,11 +37,11 @@ public final class ConfigReader {
   }
 
   /**
-   * What was read.
+   * The result of loading.
    *
-   * @param lines of the main file
-   * @param server directives that the side file sets, with their arguments
-   * @param removed primaries that were removed at run time and still stand in some line
+   * @param lines the lines of the main file
+   * @param server the server directives that the state file sets, with their arguments
+   * @param removed masters that were removed at run time but still appear in read-only lines
    */
   public record Loaded(
       SentinelConfig config,
@@ -50,7 +50,9 @@ public final class ConfigReader {
       List<String> removed) {}
 
   /**
-   * @param elsewhere whether the file is meant for another machine
+   * Loads the configuration.
+   *
+   * @param elsewhere whether the file is meant for another host
    */
   public Loaded read(Supplier<String> newId, boolean elsewhere) throws ConfigException {
     List<String> lines = mainLines();
@@ -86,7 +88,7 @@ public final class ConfigReader {
     return new Loaded(config(result, newId), lines, serverValues(side, result), side.removed());
   }
 
-  /** Warns of values that were hardly meant as they stand. */
+  /** Warns about typographic quotes, invisible characters and unexpanded variables. */
   private static void warnOfSlips(Statement statement, Interpretation result) {
     List<String> arguments = statement.arguments();
     boolean isSentinel = statement.name().equals("sentinel") && !arguments.isEmpty();
@@ -136,7 +138,7 @@ public final class ConfigReader {
     try {
       return sources.sideFile().toString();
     } catch (IOException e) {
-      return sources.name(); // Reading it has failed before its name matters.
+      return sources.name(); // Reading the main file has already failed.
     }
   }
 
@@ -144,7 +146,7 @@ public final class ConfigReader {
       SideFile side, Interpretation result) {
     Map<String, List<List<String>>> values = new LinkedHashMap<>();
     side.server().forEach((name, replacement) -> values.put(name, replacement.value()));
-    // What a changed line has overruled must not be saved over that line again.
+    // Drop values that an edited line has overridden, or the next save would undo the edit.
     values
         .entrySet()
         .removeIf(one -> !one.getValue().equals(result.serverArguments.get(one.getKey())));

@@ -29,9 +29,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies statements. Server directives count where they stand, the last one wins. Sentinel
- * directives are applied in three passes: those about no primary, those that define a primary, all
- * others; so settings of a primary may stand before the line that defines it.
+ * Applies statements to the drafts of a configuration. Server directives apply in order, and the
+ * last one wins. {@code sentinel} directives apply in three passes (global, {@code monitor}, per
+ * master), so a master's settings may precede its {@code monitor} line.
  *
  * @see "redis: src/sentinel.c, loadSentinelConfigFromQueue"
  */
@@ -47,10 +47,10 @@ public final class Interpreter {
   }
 
   /**
-   * Interprets. Never fails: what is wrong is part of the result.
+   * Applies all statements. Errors are collected in the result, not thrown.
    *
-   * @param removed primaries of which lines outside the main file are passed over, because they
-   *     were removed at run time and those lines could not be
+   * @param removed masters that were removed at run time; their lines outside the main file could
+   *     not be deleted and are skipped
    */
   public static Interpretation interpret(Expansion expansion, Set<String> removed) {
     Interpreter interpreter = new Interpreter(new Interpretation(expansion), removed);
@@ -64,7 +64,7 @@ public final class Interpreter {
     for (Statement statement : statements) {
       if (!statement.name().equals("sentinel")) {
         server(statement);
-      } else if (!statement.arguments().isEmpty()) { // Alone, it only asks for Sentinel mode.
+      } else if (!statement.arguments().isEmpty()) { // A bare "sentinel" only selects the mode.
         String word = word(statement);
         if (word.equals(PrimaryDirectives.MONITOR)) {
           defining.add(statement);
@@ -124,7 +124,7 @@ public final class Interpreter {
     }
   }
 
-  /** Hints are given for as many as are shown: each is looked for among all directives. */
+  /** Suggestions are expensive, so they are computed only for the errors that will be shown. */
   private BadValue unknown(String name, boolean isSentinel) {
     Optional<BadValue> slip = Slips.inName(Words.toAnyText(name)).map(BadValue::new);
     if (slip.isPresent()) {
@@ -143,7 +143,7 @@ public final class Interpreter {
     return new Arguments(statement.arguments()).from(from);
   }
 
-  /** What a sentinel line says behind its word and the name of its primary. */
+  /** The arguments of a {@code sentinel} line after the directive and the master's name. */
   private Arguments values(Statement statement, Optional<String> primary) {
     return arguments(statement, primary.isPresent() ? 2 : 1)
         .forgiving(slip -> result.report(statement, word(statement), primary, slip));
@@ -197,8 +197,8 @@ public final class Interpreter {
   }
 
   /**
-   * A comma would end the name early in every hello, so no peer could ever take part; control
-   * characters could forge lines. Redis 7.0 takes both.
+   * Redis 7.0 accepts more names, but a comma would break the hello message, and control characters
+   * could inject lines.
    */
   private static void checkName(String name) throws BadValue {
     if (TextRule.isLonger(name, TextRule.LONGEST_NAME)) {
@@ -264,7 +264,7 @@ public final class Interpreter {
     return "sentinel " + directive.name() + " " + primary;
   }
 
-  /** Remembers where something was said, and warns when one file says it twice. */
+  /** Records the origin of a setting, and warns if one file sets it twice. */
   private void said(Statement statement, Directive directive, String key, boolean once) {
     Origin before = result.origins.put(key, statement.origin());
     if (once && before != null && before.file().equals(statement.origin().file())) {

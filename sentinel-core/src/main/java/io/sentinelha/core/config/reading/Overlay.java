@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Puts what a side file says over what the lines said. */
+/** Applies the values of the state file on top of the configuration lines. */
 public final class Overlay {
 
   private final Origin origin;
@@ -36,10 +36,10 @@ public final class Overlay {
   }
 
   /**
-   * Changes an interpretation.
+   * Applies a state file to {@code result}.
    *
-   * @param name the side file's, for messages
-   * @return values of the side file that break a rule; its other values are in force
+   * @param name the state file's path, for messages
+   * @return errors for invalid values; all other values have been applied
    */
   public static List<Problem> apply(SideFile side, String name, Interpretation result) {
     Overlay overlay = new Overlay(name, result);
@@ -97,7 +97,7 @@ public final class Overlay {
     values.keySet().stream()
         .filter(word -> Directives.primary(word).isEmpty())
         .forEach(this::unknown);
-    // Before any replacement: a new master address would hide the known-replica line that names it.
+    // Take the snapshot first: a new master address would hide the known-replica line for it.
     Primary written = draft.freeze(Interpretation.NO_ID);
     for (StateDirective<PrimaryDraft, Primary> directive : PrimaryDirectives.ALL) {
       Replacement replacement = values.get(directive.name());
@@ -108,7 +108,7 @@ public final class Overlay {
     }
   }
 
-  /** What defines a primary that was added at run time, where no line could be added for it. */
+  /** The {@code monitor} entry of a master that was added at run time and has no line. */
   private Optional<Replacement> definition(String name, Map<String, Replacement> values) {
     return Optional.ofNullable(values.get(PrimaryDirectives.MONITOR))
         .filter(replacement -> !result.state.primaries.containsKey(name))
@@ -133,7 +133,7 @@ public final class Overlay {
       Optional<String> primary,
       List<List<String>> said,
       Replacement replacement) {
-    boolean raises = directive.name().endsWith("-epoch"); // An epoch never falls.
+    boolean raises = directive.name().endsWith("-epoch"); // Epochs never decrease.
     if (same(directive.shape(), said, replacement.value())) {
       return;
     }
@@ -150,8 +150,8 @@ public final class Overlay {
   }
 
   /**
-   * Address and quorum stand on one line and are two things: who changes the quorum in a file does
-   * not mean to bring an address back that a failover has left.
+   * Merges address and quorum separately: an operator who edits the quorum does not intend to
+   * restore the address from before a failover.
    */
   private static List<List<String>> mergedDefinition(
       List<List<String>> said, Replacement replacement) {
@@ -181,7 +181,7 @@ public final class Overlay {
     }
   }
 
-  /** Whether two sets of lines say the same. The order of several lines says nothing. */
+  /** Whether two lists of lines are equivalent. Multi-line directives ignore order. */
   public static boolean same(Shape shape, List<List<String>> one, List<List<String>> other) {
     return shape == Shape.MANY
         ? new HashSet<>(one).equals(new HashSet<>(other))

@@ -6,17 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must be remembered and cannot stand in the main file: values set at run time for directives
- * that Redis would refuse there, and whatever concerns lines of included files and of the command
- * line, which are not ours to change.
+ * The content of {@code <file>.state.json}: state that cannot be saved in the main file, because
+ * Redis would reject the directive or the line is in an included file or on the command line.
  *
- * <p>Each value says which value of the configuration it replaces. When the configuration no longer
- * says that, somebody has changed it since, and then the configuration is right.
+ * <p>Each value records the configured value that it replaces. If the operator has changed that
+ * value since, the configuration wins.
  *
  * @param server by directive
  * @param sentinel by directive
- * @param primaries by name of the primary, then by directive
- * @param removed primaries that were removed at run time and still stand in such lines
+ * @param primaries by master name, then by directive
+ * @param removed masters that were removed at run time but still appear in read-only lines
  */
 public record SideFile(
     Map<String, Replacement> server,
@@ -27,10 +26,10 @@ public record SideFile(
   static final SideFile EMPTY = new SideFile(Map.of(), Map.of(), Map.of(), List.of());
 
   /**
-   * A value for a directive.
+   * The run-time value of a directive.
    *
-   * @param value the arguments of each line that would say it, without the name of the primary
-   * @param over what the configuration said instead; no line at all when it said nothing
+   * @param value the arguments of each line, without the master's name
+   * @param over the configured lines that it replaces; empty if there were none
    */
   public record Replacement(List<List<String>> value, List<List<String>> over) {}
 
@@ -41,7 +40,7 @@ public record SideFile(
     removed = List.copyOf(removed);
   }
 
-  /** Keeps the order, which is that of the file. */
+  /** Preserves the order of the file. */
   private static <V> Map<String, V> copyOf(Map<String, V> map) {
     return Collections.unmodifiableMap(new LinkedHashMap<>(map));
   }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The side file as JSON:
+ * Reads and writes the state file as JSON:
  *
  * <pre>{@code
  * {
@@ -45,7 +45,6 @@ public final class SideFileFormat {
 
   private SideFileFormat() {}
 
-  /** The bytes of a file. */
   public static byte[] write(SideFile side) {
     ObjectNode root = MAPPER.createObjectNode();
     root.put("format", FORMAT);
@@ -56,7 +55,7 @@ public final class SideFileFormat {
     putUnlessEmpty(root, "removed", MAPPER.valueToTree(side.removed()));
     StringWriter text = new StringWriter();
     try (JsonGenerator json = MAPPER.createGenerator(text)) {
-      // A password that is not UTF-8 holds half surrogate pairs, which only an escape can say.
+      // A non-UTF-8 password contains unpaired surrogates, which JSON can only hold as escapes.
       json.useDefaultPrettyPrinter().setHighestNonEscapedChar(Character.MIN_SURROGATE - 1);
       MAPPER.writeTree(json, root);
     } catch (IOException e) {
@@ -72,10 +71,10 @@ public final class SideFileFormat {
   }
 
   /**
-   * Reads a file.
+   * Parses a state file.
    *
-   * @param name for messages
-   * @throws ConfigException if it is not what {@link #write} writes
+   * @param name the path, for messages
+   * @throws ConfigException if the content is not in the format of {@link #write}
    */
   static SideFile read(String name, byte[] content) throws ConfigException {
     try {
@@ -91,7 +90,7 @@ public final class SideFileFormat {
     }
   }
 
-  /** Takes exactly the shape that is written. */
+  /** Validates the JSON structure while converting it. */
   private static final class Parser {
     private final String name;
 

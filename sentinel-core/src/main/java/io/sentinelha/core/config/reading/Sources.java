@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files and lines behind a configuration, found once and used for every save. */
+/**
+ * Resolves the paths and extra lines of a {@link ConfigSource} once, for loading and every save.
+ */
 public final class Sources {
 
   private static final String SUFFIX = ".state.json";
@@ -67,7 +69,7 @@ public final class Sources {
     return files;
   }
 
-  /** The main file as the operator calls it. */
+  /** The main file as the operator named it. */
   public String name() {
     return source.file().orElse(NAME_WITHOUT_FILE);
   }
@@ -76,12 +78,12 @@ public final class Sources {
     return source.file().isPresent();
   }
 
-  /** Whether the main file is never written. */
+  /** Whether the main file is read-only because a state directory is set. */
   public boolean isFixed() {
     return source.stateDirectory().isPresent();
   }
 
-  /** The main file under the name that the operator gave, which may be that of a link. */
+  /** The path of the main file, which may be a symbolic link. */
   public Path namedFile() throws IOException {
     try {
       return source.workingDirectory().resolve(name());
@@ -90,19 +92,16 @@ public final class Sources {
     }
   }
 
-  /**
-   * The main file itself: a symbolic link stays a link, and the file that it leads to is written.
-   */
+  /** The path of the main file after following symbolic links. */
   public Path file() throws IOException {
     return files.followLinks(namedFile());
   }
 
-  /** The file for what the main file cannot say. */
   public Path sideFile() throws IOException {
     return beside(SUFFIX);
   }
 
-  /** A file of our own, beside the main file or in the folder for state. */
+  /** The path of an auxiliary file, next to the main file or in the state directory. */
   public Path beside(String suffix) throws IOException {
     Path file = file();
     String name = file.getFileName() + suffix;

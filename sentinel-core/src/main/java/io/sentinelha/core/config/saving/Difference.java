@@ -20,19 +20,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds what the lines do not say of what must be remembered. */
+/** Computes the state file: everything in the current state that the configuration lines lack. */
 public final class Difference {
 
   private Difference() {}
 
   /**
-   * The side file that makes up the difference.
+   * Returns the state file that turns the configuration into the wanted state.
    *
-   * @param wanted what must be read back
    * @param server server directives that were set at run time, with their arguments
-   * @param said what the lines say alone
-   * @param known primaries that this supervisor has ever had; others in the lines were added by
-   *     hand, and stay only where the lines cannot be rewritten
+   * @param said the configuration without a state file
+   * @param known every master that this supervisor has monitored. Other masters in the
+   *     configuration were added by the operator and are not recorded as removed
    */
   public static SideFile between(
       DurableState wanted,
@@ -73,7 +72,7 @@ public final class Difference {
     return values;
   }
 
-  /** Whether lines say what holds without them. */
+  /** Whether the lines only state the directive's default. */
   static boolean isStandard(String serverDirective, List<List<String>> lines) {
     return lines.size() == 1 && isStandard(serverDirective, String.join(" ", lines.get(0)));
   }
@@ -97,7 +96,7 @@ public final class Difference {
     return values;
   }
 
-  /** A primary of which only the defining line was read. */
+  /** The master as its {@code monitor} line alone would define it. */
   private static Primary justDefined(Primary wanted) {
     return new PrimaryDraft(
             wanted.name(), wanted.address(), wanted.settings().quorum(), Path.of(""))

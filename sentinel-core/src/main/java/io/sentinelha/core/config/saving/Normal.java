@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A state in the form in which a reader gives it, so that the two can be compared.
+ * Normalizes a state to the form that reading it back produces, so that the two can be compared.
  *
- * <p>What was learned from others (replicas, peers) and has no line that could be read again is
- * left out: it would keep everything else from being saved, votes too, and it is learned again.
+ * <p>Discovered replicas and peers that cannot be written as valid lines are dropped. They would
+ * block every save, including votes, and they will be discovered again.
  */
 public final class Normal {
 
@@ -40,7 +40,7 @@ public final class Normal {
         state.myId(), reached, of(state.identity(), usesNames), primaries, state.addresses());
   }
 
-  /** Who uses names takes them, whatever was said: so their lines are read. */
+  /** Using a host name implies {@code resolve-hostnames yes}, as it does when reading. */
   private static Identity of(Identity identity, boolean usesNames) {
     String ip = IpLiteral.canonical(identity.announceIp()).orElse(identity.announceIp());
     return new Identity(
@@ -84,7 +84,7 @@ public final class Normal {
     return HostName.canonical(endpoint.host()).map(host -> new Endpoint(host, endpoint.port()));
   }
 
-  /** Times beyond what Redis reads (24 days) are as good as that. */
+  /** Caps durations at the largest value that Redis reads (24 days). */
   private static PrimarySettings of(PrimarySettings settings) {
     Map<String, String> renamed = new LinkedHashMap<>();
     settings

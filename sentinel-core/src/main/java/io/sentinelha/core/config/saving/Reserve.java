@@ -10,10 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Room on the disk for the next saves of one file, in files beside it that hold nothing: when
- * others have filled the disk, votes, epochs and addresses can still be saved, and a dead primary
- * be failed over. A failover takes a handful of saves, and each gives back the room of the file
- * that it replaces.
+ * Reserves disk space for the next saves of one file, as placeholder files next to it, so that a
+ * failover can be saved on a full disk. A failover needs a few saves, and each one frees the space
+ * of the file that it replaces.
  */
 public final class Reserve {
 
@@ -26,11 +25,7 @@ public final class Reserve {
   private final Deque<Path> kept = new ArrayDeque<>();
   private int size;
 
-  /**
-   * Keeps room.
-   *
-   * @param length of the present content
-   */
+  /** Reserves space for a file that currently has {@code length} bytes. */
   public Reserve(FileOps files, Path file, int length) {
     this.files = files;
     this.file = file;
@@ -41,14 +36,14 @@ public final class Reserve {
     return file.equals(other);
   }
 
-  /** Keeps room for a content of this length, and some more. If there is none, nothing is kept. */
+  /** Tops up the reserve for content of this length plus a margin, as far as the disk allows. */
   final void refill(int length) {
     int wanted = Math.max(SMALLEST, Integer.highestOneBit(Math.max(1, length)) * 4);
     if (wanted > size) {
       giveBack();
       size = wanted;
     }
-    kept.removeIf(room -> !files.exists(room)); // Who clears folders may take it for rubbish.
+    kept.removeIf(room -> !files.exists(room)); // A cleanup job may have deleted some.
     while (kept.size() < FILES) {
       Path next = null;
       try {
@@ -65,11 +60,7 @@ public final class Reserve {
     }
   }
 
-  /**
-   * Writes a content where room was kept.
-   *
-   * @return the file that has it now; null if there was no room
-   */
+  /** Writes the content into a placeholder and returns its path, or null if that is impossible. */
   @Nullable Path write(byte[] content) {
     Path room = kept.poll();
     if (room == null || content.length > size) {

@@ -21,18 +21,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Makes the new lines of a main file from its old ones. A pure function.
+ * Computes the new lines of the main file from its old lines and the current state. Does no I/O.
  *
- * <p>As in Redis: what must be remembered takes the place of the old line that said it; what finds
- * no place is appended under {@value #SIGNATURE}, which is added once; old lines that say nothing
- * any more become empty, and runs of empty lines become one; comments stay; lines that would not be
- * read again become comments that begin with {@value #UNREADABLE}.
+ * <p>As in Redis, a state line replaces the old line for the same setting, other state lines are
+ * appended under {@value #SIGNATURE}, obsolete lines become empty, runs of empty lines collapse,
+ * and comments stay. Invalid lines are commented out with {@value #UNREADABLE}.
  *
- * <p>Better than Redis: a line only takes the place of one about the same primary, so that lines
- * stay with their comments; server directives stay as the operator wrote them; a {@code
- * known-slave} line becomes a {@code known-replica} line (Redis 7.0 adds the second beside the
- * first and cannot start any more); and nothing is written that stands in an included file or on
- * the command line already, which Redis does, and then finds everything defined twice.
+ * <p>Unlike in Redis, a line only replaces one for the same master, so it stays with its comments;
+ * server directives keep the operator's spelling; {@code known-slave} becomes {@code known-replica}
+ * (Redis 7.0 writes both and then fails to start); and lines from included files or the command
+ * line are not copied, which would define them twice.
  *
  * @see "redis: src/config.c, rewriteConfig; src/sentinel.c, rewriteConfigSentinelOption"
  */
@@ -50,14 +48,14 @@ public final class Rewriter {
   }
 
   /**
-   * What to rewrite.
+   * The input of a rewrite.
    *
-   * @param lines the file as it is
-   * @param statements all statements, those of the file and those from elsewhere
-   * @param broken indexes of lines with which something is wrong
-   * @param server the lines of server directives that were set at run time
-   * @param lastGood server lines by {@link #subject}, as the file had them when it was last in
-   *     order; those that an edit with a broken line has left out are put back
+   * @param lines the current main file
+   * @param statements the statements of all sources
+   * @param broken the indexes of invalid lines
+   * @param server server directives that were set at run time
+   * @param lastGood the server lines of the last valid file, by {@link #subject}. Those that are
+   *     missing after an invalid edit are restored
    */
   public record Input(
       List<String> lines,
@@ -66,7 +64,6 @@ public final class Rewriter {
       Map<String, List<List<String>>> server,
       Map<String, List<String>> lastGood) {}
 
-  /** The new lines. */
   public static List<String> rewrite(Input input, List<StateLine> wanted) {
     Rewriter rewriter = new Rewriter(input.lines());
     Elsewhere elsewhere = Elsewhere.of(input.statements());
@@ -77,7 +74,7 @@ public final class Rewriter {
     return rewriter.finish();
   }
 
-  /** What stands where nothing can be rewritten. */
+  /** The state lines outside the main file, which cannot be rewritten. */
   private record Elsewhere(Set<String> defined, Map<Slot, Set<String>> identities) {
 
     static Elsewhere of(List<Statement> statements) {
@@ -109,7 +106,7 @@ public final class Rewriter {
     }
   }
 
-  /** Takes all lines out that say what must be remembered, and keeps their places. */
+  /** Blanks all state lines and records their positions. */
   private void takeOut(List<Statement> statements) {
     for (Statement statement : statements) {
       if (!statement.isExternal()) {
@@ -126,14 +123,17 @@ public final class Rewriter {
     }
   }
 
-  /** What a server line is about: its directive, and for a user the name. */
+  /** The key of a server line: its directive, plus the user name for {@code user}. */
   public static String subject(Statement statement) {
     boolean isUser =
         statement.name().equals(UserDirective.NAME) && !statement.arguments().isEmpty();
     return isUser ? statement.name() + " " + statement.arguments().get(0) : statement.name();
   }
 
-  /** Nobody knows what a broken line was meant to say: it may have been the only password. */
+  /**
+   * Comments out invalid lines and restores the server lines that are now missing, because an
+   * invalid line may have been the only password.
+   */
   private void disable(Input input) {
     Map<String, List<String>> missing = new TreeMap<>(input.lastGood());
     for (Statement statement : input.statements()) {
@@ -175,7 +175,7 @@ public final class Rewriter {
 
   private boolean isWritten(StateLine line, Elsewhere elsewhere) {
     if (line.slot().directive().equals(PrimaryDirectives.MONITOR) && elsewhere.defines(line)) {
-      return false; // The two would differ after a failover, and only this one can be changed.
+      return false; // The external line could not be updated after a failover.
     }
     boolean stood = places.containsKey(line.slot());
     boolean mayBeAdded = !line.isStandard() && !line.isOwn() && !elsewhere.defines(line);
@@ -217,14 +217,14 @@ public final class Rewriter {
             });
   }
 
-  /** Redis refuses a file that says it; so it is added to the state file instead. */
+  /** Directives that Redis would reject are saved in the state file instead. */
   private static boolean isOwn(String name) {
     return Directives.server(name)
         .filter(directive -> directive.info().effect() == Directive.Effect.OWN)
         .isPresent();
   }
 
-  /** Lines that cannot be changed would define a user twice. */
+  /** If any user is defined outside the main file, writing users could define one twice. */
   private static boolean isUserElsewhere(Statement statement) {
     return statement.isExternal() && statement.name().equals(UserDirective.NAME);
   }
@@ -233,7 +233,7 @@ public final class Rewriter {
     lines.set(statement.mainLine(), List.of(StateLines.text(statement.name(), arguments)));
   }
 
-  /** Each user keeps its line; lines of users who are gone go. */
+  /** Updates each user's line in place and removes the lines of deleted users. */
   private void setUsers(List<Statement> old, List<List<String>> wanted) {
     Map<String, List<String>> left = new LinkedHashMap<>();
     wanted.forEach(line -> left.put(line.get(0), line));
@@ -261,7 +261,7 @@ public final class Rewriter {
     return result;
   }
 
-  /** Adds a line, unless it is empty after an empty one. */
+  /** Adds a line, collapsing consecutive empty lines. */
   private static void add(List<String> lines, String line) {
     boolean afterEmpty = !lines.isEmpty() && lines.get(lines.size() - 1).isEmpty();
     if (!line.isEmpty() || !afterEmpty) {

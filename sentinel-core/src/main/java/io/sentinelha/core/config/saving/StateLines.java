@@ -15,31 +15,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What must be remembered, as the lines that say it. */
+/** Renders a supervisor's durable state as {@code sentinel ...} configuration lines. */
 public final class StateLines {
 
   private StateLines() {}
 
   /**
-   * What a line is about.
+   * The setting that a line holds.
    *
-   * @param directive its own name, never an alias
-   * @param primary empty for none
+   * @param directive the canonical name, never an alias
+   * @param primary the master's name; empty for a global setting
    */
   record Slot(String directive, String primary) {}
 
   /**
-   * The place of a line.
+   * Identifies a line across rewrites.
    *
-   * @param identity which of the lines of a slot it is; empty where there is only one
+   * @param identity distinguishes the lines of a multi-line slot; otherwise empty
    */
   record Place(Slot slot, String identity) {}
 
   /**
-   * A line that could be written.
+   * A rendered line.
    *
-   * @param isStandard whether it says what holds without it
-   * @param isOwn whether Redis would refuse it
+   * @param isStandard whether it only states the default
+   * @param isOwn whether Redis would reject it
    * @param isOneOfMany whether its slot may have several lines
    */
   public record StateLine(
@@ -84,14 +84,14 @@ public final class StateLines {
     }
   }
 
-  /** A line of text words as a byte string. */
+  /** Encodes and quotes the arguments as one line, as a byte string. */
   static String text(String first, List<String> words) {
     List<String> all = new ArrayList<>(List.of(first));
     words.forEach(word -> all.add(Words.toBytes(word)));
     return Words.join(all);
   }
 
-  /** The place of a statement; empty when it says nothing that would be written. */
+  /** The place of a statement; empty unless it is a state line that a save rewrites. */
   static Optional<Place> place(Statement statement) {
     if (!statement.name().equals("sentinel") || statement.arguments().isEmpty()) {
       return Optional.empty();
@@ -110,7 +110,7 @@ public final class StateLines {
         .map(directive -> primaryPlace(statement, directive));
   }
 
-  /** A line without a name, or with one that is no text, still is a place: nothing takes it. */
+  /** A line with a missing or undecodable master name gets a place that no new line matches. */
   private static Place primaryPlace(
       Statement statement, StateDirective<PrimaryDraft, ?> directive) {
     List<String> words = statement.arguments();
