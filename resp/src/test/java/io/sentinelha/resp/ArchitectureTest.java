@@ -50,7 +50,7 @@ final class ArchitectureTest {
     List<String> below = List.of("io.sentinelha.resp", "io.sentinelha.resp.config");
     assertUses("io.sentinelha.resp.server..", with(below, "io.sentinelha.resp.server.."));
     List<String> server = with(below, "io.sentinelha.resp.server..");
-    List<String> files = with(server, "io.sentinelha.resp.lines");
+    List<String> files = with(with(server, "io.sentinelha.resp.lines"), "io.sentinelha.resp.file");
     assertUses("io.sentinelha.resp.acl", files);
     assertUses("io.sentinelha.resp.net", with(with(files, "javax.net.ssl"), "javax.crypto.."));
     assertUses("io.sentinelha.resp.command", with(files, "io.sentinelha.resp.acl"));

@@ -3,8 +3,8 @@ package io.sentinelha.server.config;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.lines.Lines;
-import io.sentinelha.resp.lines.WholeFile;
 import io.sentinelha.resp.lines.Words;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ final class ConfigFile implements ConfigStore {
       after.removeIf(line -> role.equals(settingOf(line, settings)));
       after.addAll(bytes(role.isDefault() ? List.of("replicaof no one") : role.lines()));
     }
-    WholeFile.replace(file, Lines.toBytes(after));
+    AtomicFile.save(file, Lines.toBytes(after));
   }
 
   static List<String> rewritten(List<String> before, Settings settings) {

@@ -35,8 +35,6 @@ final class IncludedLines {
     byte[] read() throws IOException;
   }
 
-  private static final FilePattern PATTERNS = new FilePattern(new FilePattern.Folders() {});
-
   private final BiConsumer<String, List<String>> statements;
   private final List<String> problems;
   private final Deque<Path> open = new ArrayDeque<>();
@@ -139,8 +137,8 @@ final class IncludedLines {
     if (!FilePattern.isPattern(wanted)) {
       return List.of(wanted);
     }
-    List<String> names = PATTERNS.expand(directory, wanted);
-    return names.isEmpty() ? PATTERNS.expand(folder, wanted) : names;
+    List<String> names = FilePattern.expand(directory, wanted);
+    return names.isEmpty() ? FilePattern.expand(folder, wanted) : names;
   }
 
   private static Path path(Path base, String name) {

@@ -2,8 +2,8 @@ package io.sentinelha.resp.acl;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.lines.Lines;
-import io.sentinelha.resp.lines.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +33,6 @@ final class AclFile {
   }
 
   static void write(Path file, List<String> lines) throws IOException {
-    WholeFile.replace(file, (String.join("\n", lines) + "\n").getBytes(ISO_8859_1));
+    AtomicFile.save(file, (String.join("\n", lines) + "\n").getBytes(ISO_8859_1));
   }
 }

@@ -16,30 +16,7 @@ import java.util.stream.Stream;
  */
 public final class FilePattern {
 
-  /** What is asked of a file system; the disk's answers unless a test has others. */
-  public interface Folders {
-
-    /** The names in a folder, in no order. */
-    default List<String> list(Path directory) throws IOException {
-      try (Stream<Path> entries = Files.list(directory)) {
-        return entries.map(entry -> entry.getFileName().toString()).toList();
-      }
-    }
-
-    default boolean exists(Path path) {
-      return Files.exists(path);
-    }
-
-    default boolean isDirectory(Path path) {
-      return Files.isDirectory(path);
-    }
-  }
-
-  private final Folders files;
-
-  public FilePattern(Folders files) {
-    this.files = files;
-  }
+  private FilePattern() {}
 
   /** Whether Redis would treat the text as a pattern instead of a file name. */
   public static boolean isPattern(String text) {
@@ -51,7 +28,7 @@ public final class FilePattern {
    *
    * @param base the base of a relative pattern
    */
-  public List<String> expand(Path base, String pattern) {
+  public static List<String> expand(Path base, String pattern) {
     boolean absolute = pattern.startsWith("/");
     List<String> found = List.of(absolute ? "/" : "");
     for (String part : pattern.split("/")) {
@@ -59,10 +36,10 @@ public final class FilePattern {
         found = found.stream().flatMap(at -> step(base, at, part).stream()).toList();
       }
     }
-    return found.stream().filter(path -> files.exists(base.resolve(path))).toList();
+    return found.stream().filter(path -> Files.exists(base.resolve(path))).toList();
   }
 
-  private List<String> step(Path base, String at, String part) {
+  private static List<String> step(Path base, String at, String part) {
     String prefix = at.isEmpty() || at.endsWith("/") ? at : at + "/";
     if (!isPattern(part)) {
       return List.of(prefix + part);
@@ -80,9 +57,12 @@ public final class FilePattern {
   }
 
   /** An unreadable directory has no matches, as in {@code glob}. */
-  private List<String> namesIn(Path directory) {
-    try {
-      return files.isDirectory(directory) ? files.list(directory) : List.of();
+  private static List<String> namesIn(Path directory) {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.map(entry -> entry.getFileName().toString()).toList();
     } catch (IOException e) {
       return List.of();
     }

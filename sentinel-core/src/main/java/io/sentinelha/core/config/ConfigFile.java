@@ -1,7 +1,6 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.SaveResult.Failed;
-import io.sentinelha.core.config.SaveResult.Step;
 import io.sentinelha.core.config.directives.Directives;
 import io.sentinelha.core.config.directives.Expansion;
 import io.sentinelha.core.config.directives.Interpretation;
@@ -15,17 +14,21 @@ import io.sentinelha.core.config.reading.Overlay;
 import io.sentinelha.core.config.reading.SideFile;
 import io.sentinelha.core.config.reading.SideFileFormat;
 import io.sentinelha.core.config.reading.Sources;
-import io.sentinelha.core.config.saving.AtomicFile;
-import io.sentinelha.core.config.saving.AtomicFile.StepFailed;
 import io.sentinelha.core.config.saving.Difference;
 import io.sentinelha.core.config.saving.Normal;
 import io.sentinelha.core.config.saving.Reserve;
 import io.sentinelha.core.config.saving.Rewriter;
 import io.sentinelha.core.config.saving.StateLines;
+import io.sentinelha.core.config.saving.StateWriter;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.AtomicFile.Step;
+import io.sentinelha.resp.file.AtomicFile.StepFailed;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,7 +69,7 @@ public final class ConfigFile {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
 
   private final Sources sources;
-  private final AtomicFile disk;
+  private final StateWriter disk;
   private final SentinelConfig config;
 
   private List<String> lines;
@@ -78,7 +81,7 @@ public final class ConfigFile {
 
   private ConfigFile(Sources sources, ConfigReader.Loaded loaded) {
     this.sources = sources;
-    this.disk = new AtomicFile(sources.files());
+    this.disk = new StateWriter(sources.files());
     this.config = loaded.config();
     this.lines = loaded.lines();
     this.lastGood = serverLines(lines, sources.expand(lines).statements());
@@ -178,16 +181,16 @@ public final class ConfigFile {
       write(Normal.of(state));
       return new SaveResult.Saved();
     } catch (StepFailed e) {
-      return e.failed();
+      return new Failed(e);
     } catch (IOException e) {
-      return readFailed(Path.of(sources.name()), e);
+      return new Failed(Step.READ, Path.of(sources.name()), IoReason.of(e));
     }
   }
 
   private void clean() throws IOException {
     if (!isClean) {
-      disk.deleteLeftovers(sources.file());
-      disk.deleteLeftovers(sources.sideFile());
+      new AtomicFile(sources.files(), sources.file()).deleteLeftovers();
+      new AtomicFile(sources.files(), sources.sideFile()).deleteLeftovers();
       isClean = true;
     }
   }
@@ -201,7 +204,7 @@ public final class ConfigFile {
     try {
       clean();
       Path written = sources.isFixed() ? sources.sideFile() : sources.file();
-      int length = sources.files().exists(written) ? sources.files().read(written).length : 0;
+      int length = Files.exists(written) ? sources.files().read(written).length : 0;
       disk.reserve(on ? new Reserve(sources.files(), written, length) : null);
     } catch (IOException e) {
       LOG.debug("no room is kept for saving: {}", e.toString()); // The next save reports it.
@@ -238,7 +241,7 @@ public final class ConfigFile {
       lastGood = serverLines(next, expansion.statements());
     }
     if (side.isEmpty()) {
-      disk.delete(sources.sideFile());
+      new AtomicFile(sources.files(), sources.sideFile()).delete();
     }
   }
 
@@ -249,13 +252,8 @@ public final class ConfigFile {
       LOG.atWarn().addKeyValue("file", file).log("configuration file is gone, making it again");
       return lines;
     } catch (IOException e) {
-      throw new StepFailed(readFailed(file, e));
+      throw new StepFailed(Step.READ, file, e);
     }
-  }
-
-  private static Failed readFailed(Path file, IOException e) {
-    return new Failed(
-        Step.READ, file, IoReason.of(e), "the file must be readable: it is rewritten line by line");
   }
 
   private List<String> rewrite(List<String> current, DurableState state) {
@@ -295,8 +293,7 @@ public final class ConfigFile {
               : Optional.of("not all of it would be read back: " + summary(lost));
     }
     if (fault.isPresent()) {
-      String remedy = "the old file was kept; set a value that a file can hold";
-      throw new StepFailed(new Failed(Step.CHECK, file, fault.get(), remedy));
+      throw new StepFailed(Step.CHECK, file, new IOException(fault.get()));
     }
   }
 
@@ -315,7 +312,7 @@ public final class ConfigFile {
       return;
     }
     byte[] content = SideFileFormat.write(side);
-    if (!Arrays.equals(content, sideContent) || !sources.files().exists(file)) {
+    if (!Arrays.equals(content, sideContent) || !Files.exists(file)) {
       disk.replace(file, content);
       sideContent = content;
     }

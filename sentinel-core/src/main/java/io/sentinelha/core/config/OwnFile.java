@@ -1,8 +1,9 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.reading.Sources;
-import io.sentinelha.core.config.saving.AtomicFile;
-import io.sentinelha.core.config.saving.AtomicFile.StepFailed;
+import io.sentinelha.core.config.saving.StateWriter;
+import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.AtomicFile.StepFailed;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,12 +20,10 @@ public final class OwnFile {
 
   private final Sources sources;
   private final String suffix;
-  private final AtomicFile disk;
 
   OwnFile(Sources sources, String suffix) {
     this.sources = sources;
     this.suffix = suffix;
-    this.disk = new AtomicFile(sources.files());
   }
 
   private Path path() throws IOException {
@@ -44,7 +43,7 @@ public final class OwnFile {
   /** The content, or empty if the file does not exist. */
   public Optional<byte[]> read() throws IOException {
     try {
-      disk.deleteLeftovers(path());
+      new AtomicFile(sources.files(), path()).deleteLeftovers();
       return Optional.of(sources.files().read(path()));
     } catch (NoSuchFileException e) {
       return Optional.empty();
@@ -53,9 +52,9 @@ public final class OwnFile {
 
   public void write(byte[] content) throws IOException {
     try {
-      disk.replace(path(), content);
+      new StateWriter(sources.files()).replace(path(), content);
     } catch (StepFailed e) {
-      throw new IOException(e.failed().toString(), e);
+      throw new IOException(new SaveResult.Failed(e).toString(), e);
     }
   }
 

@@ -1,53 +1,51 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.resp.file.AtomicFile.Step;
+import io.sentinelha.resp.file.AtomicFile.StepFailed;
+import io.sentinelha.resp.lines.IoReason;
 import java.nio.file.Path;
 
-/** How a save went. */
+/** The outcome of saving a supervisor's state. */
 public sealed interface SaveResult {
 
-  /** Whether everything is durable. */
   default boolean isSaved() {
     return this instanceof Saved;
   }
 
-  /** Everything is durable: it will be read back after a crash of the process or the machine. */
+  /** The state is durable: it survives a crash of the process or the host. */
   record Saved() implements SaveResult {}
 
   /**
-   * Something is not durable. The old files are whole, unless {@code step} is {@link
-   * Step#SYNC_FOLDER} or a later file's: then a file is replaced, but a loss of power may take that
-   * back.
-   *
-   * @param step what failed
-   * @param file what was to be written
-   * @param cause why, in a few words
-   * @param remedy what an operator can do
+   * The state may not be durable. No file is left half-written; after {@link Step#SYNC_FOLDER} the
+   * file has been replaced, but a power failure could undo that.
    */
-  record Failed(Step step, Path file, String cause, String remedy) implements SaveResult {
+  record Failed(Step step, Path file, String cause) implements SaveResult {
 
-    /** One line for a log or a reply. */
+    Failed(StepFailed failure) {
+      this(failure.step, failure.file, IoReason.of(failure.error));
+    }
+
+    /** What the operator can do. */
+    String remedy() {
+      return switch (step) {
+        case READ -> "the file must be readable, because it is rewritten line by line";
+        case CHECK -> "the old file was kept; set a value that is valid in a configuration file";
+        case WRITE, SYNC, SYNC_FOLDER -> "check the free space and the health of the disk";
+        case CREATE, MODE, RENAME, DELETE ->
+            "give the supervisor its own writable directory, or use --state-dir";
+      };
+    }
+
     @Override
     public String toString() {
-      return "cannot save " + file + ": " + step.text + " failed (" + cause + "); " + remedy;
-    }
-  }
-
-  /** The steps of a save, in their order. */
-  enum Step {
-    READ("reading the file as it is now"),
-    CHECK("checking that the new file can be read again"),
-    CREATE("making a temporary file beside it"),
-    WRITE("writing the temporary file"),
-    MODE("setting the temporary file's mode"),
-    SYNC("making the temporary file durable"),
-    RENAME("putting the temporary file in its place"),
-    SYNC_FOLDER("making the new name durable"),
-    DELETE("deleting the file");
-
-    private final String text;
-
-    Step(String text) {
-      this.text = text;
+      return "cannot save "
+          + file
+          + ": "
+          + step.description
+          + " failed ("
+          + cause
+          + "); "
+          + remedy();
     }
   }
 }

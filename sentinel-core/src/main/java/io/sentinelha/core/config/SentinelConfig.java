@@ -3,6 +3,7 @@ package io.sentinelha.core.config;
 import io.sentinelha.core.config.reading.ConfigReader;
 import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.resp.file.FileOps;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,18 +1,18 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.SaveResult.Step;
+import io.sentinelha.resp.file.AtomicFile.Step;
+import io.sentinelha.resp.file.FileOps;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 
 /**
- * The disk, on which one step of a save fails, after half of it was done where there are halves.
- * Before and after every step it tells an observer, who can look at what a crash would leave.
+ * Injects a failure into one step of a save; a failing write leaves half of the content. An
+ * observer runs around every step and can inspect what a crash would leave on disk.
  */
-final class FailingFileOps implements FileOps {
+final class FailingFileOps extends FileOps {
 
   static final String REASON = "Input/output error";
 
@@ -25,7 +25,7 @@ final class FailingFileOps implements FileOps {
     this.observer = observer;
   }
 
-  /** From now on this step fails. Nothing fails at a step that is none of the file system. */
+  /** Makes this step fail from now on. {@code CHECK} disables failures, as it does no I/O. */
   FailingFileOps failAt(Step step) {
     failing = step;
     return this;
@@ -36,7 +36,7 @@ final class FailingFileOps implements FileOps {
     return this;
   }
 
-  /** Saves many times faster, for tests in which no power is lost. */
+  /** Skips fsync, for speed. */
   FailingFileOps unsynced() {
     syncs = false;
     return this;
@@ -56,24 +56,9 @@ final class FailingFileOps implements FileOps {
   }
 
   @Override
-  public List<String> list(Path directory) throws IOException {
-    return DISK.list(directory);
-  }
-
-  @Override
   public void overwrite(Path file, byte[] content) throws IOException {
     at(Step.WRITE, file);
     DISK.overwrite(file, content);
-  }
-
-  @Override
-  public boolean exists(Path path) {
-    return DISK.exists(path);
-  }
-
-  @Override
-  public boolean isDirectory(Path path) {
-    return DISK.isDirectory(path);
   }
 
   @Override
@@ -82,24 +67,9 @@ final class FailingFileOps implements FileOps {
   }
 
   @Override
-  public boolean isMountPoint(Path file) {
-    return DISK.isMountPoint(file);
-  }
-
-  @Override
-  public boolean isReadableByAll(Path path) {
-    return DISK.isReadableByAll(path);
-  }
-
-  @Override
-  public Path followLinks(Path path) throws IOException {
-    return DISK.followLinks(path);
-  }
-
-  @Override
-  public Path createBeside(Path file) throws IOException {
+  public Path createTemporary(Path file) throws IOException {
     at(Step.CREATE, file);
-    return DISK.createBeside(file);
+    return DISK.createTemporary(file);
   }
 
   @Override
@@ -111,9 +81,9 @@ final class FailingFileOps implements FileOps {
   }
 
   @Override
-  public void likeOriginal(Path file, Path original) throws IOException {
+  public void copyAttributes(Path file, Path original) throws IOException {
     at(Step.MODE, file);
-    DISK.likeOriginal(file, original);
+    DISK.copyAttributes(file, original);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;
 import io.sentinelha.core.engine.Endpoint;
+import io.sentinelha.resp.file.AtomicFile.Step;
 import io.sentinelha.resp.lines.Words;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -484,7 +485,7 @@ class RewriteTest {
         .isInstanceOfSatisfying(
             SaveResult.Failed.class,
             failed -> {
-              assertThat(failed.step()).isEqualTo(SaveResult.Step.CHECK);
+              assertThat(failed.step()).isEqualTo(Step.CHECK);
               assertThat(failed).asString().contains("must have a name without commas");
             });
     assertThat(home.text(MAIN)).isEqualTo(ORDERS);

@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sentinelha.core.config.SaveResult.Failed;
-import io.sentinelha.core.config.SaveResult.Step;
 import io.sentinelha.core.config.reading.ConfigReader;
 import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
 import io.sentinelha.quorum.Epoch;
+import io.sentinelha.resp.file.AtomicFile.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

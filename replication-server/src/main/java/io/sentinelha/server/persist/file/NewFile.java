@@ -1,12 +1,13 @@
 package io.sentinelha.server.persist.file;
 
+import io.sentinelha.resp.file.AtomicFile;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.server.persist.snapshot.SnapshotOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,8 +105,7 @@ public final class NewFile implements SnapshotOutput {
 
   @Override
   public void finish() throws IOException {
-    Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    syncFolder(target.resolveSibling(""));
+    AtomicFile.commit(temporary, target);
   }
 
   @Override
@@ -120,8 +120,6 @@ public final class NewFile implements SnapshotOutput {
 
   /** Makes the renames and new files in a directory durable. */
   public static void syncFolder(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    FileOps.DISK.syncDirectory(folder);
   }
 }

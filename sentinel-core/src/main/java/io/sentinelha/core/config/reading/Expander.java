@@ -1,7 +1,6 @@
 package io.sentinelha.core.config.reading;
 
 import io.sentinelha.core.config.BadValue;
-import io.sentinelha.core.config.FileOps;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.Problem;
 import io.sentinelha.core.config.directives.Appendix;
@@ -10,11 +9,13 @@ import io.sentinelha.core.config.directives.Expansion;
 import io.sentinelha.core.config.directives.Statement;
 import io.sentinelha.core.config.directives.ThisMachine;
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.FilePattern;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import io.sentinelha.resp.lines.Words;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -147,7 +148,7 @@ final class Expander {
     private void enter(Arguments arguments) throws BadValue {
       arguments.requireCount(1, 1, "<folder>");
       Path wanted = resolve(arguments.text(0));
-      if (arguments.text(0).isEmpty() || !files.isDirectory(wanted)) {
+      if (arguments.text(0).isEmpty() || !Files.isDirectory(wanted)) {
         throw new BadValue(ThisMachine.NO_SUCH_FOLDER, arguments.text(0));
       }
       directory = wanted;
@@ -164,7 +165,7 @@ final class Expander {
 
     private List<String> matches(String pattern) {
       return matches.computeIfAbsent(
-          directory + "\n" + pattern, key -> new FilePattern(files).expand(directory, pattern));
+          directory + "\n" + pattern, key -> FilePattern.expand(directory, pattern));
     }
 
     private void includeOne(String name) throws BadValue {

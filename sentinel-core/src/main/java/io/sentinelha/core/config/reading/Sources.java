@@ -2,12 +2,12 @@ package io.sentinelha.core.config.reading;
 
 import io.sentinelha.core.config.ConfigException;
 import io.sentinelha.core.config.ConfigSource;
-import io.sentinelha.core.config.FileOps;
 import io.sentinelha.core.config.Origin;
 import io.sentinelha.core.config.cluster.Variables;
 import io.sentinelha.core.config.directives.Appendix;
 import io.sentinelha.core.config.directives.ClusterDirectives;
 import io.sentinelha.core.config.directives.Expansion;
+import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package io.sentinelha.core.config.saving;
 
-import io.sentinelha.core.config.FileOps;
+import io.sentinelha.resp.file.FileOps;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -43,11 +44,11 @@ public final class Reserve {
       giveBack();
       size = wanted;
     }
-    kept.removeIf(room -> !files.exists(room)); // A cleanup job may have deleted some.
+    kept.removeIf(room -> !Files.exists(room)); // A cleanup job may have deleted some.
     while (kept.size() < FILES) {
       Path next = null;
       try {
-        next = files.createBeside(file);
+        next = files.createTemporary(file);
         files.write(next, new byte[size]);
         kept.add(next);
       } catch (IOException e) {

@@ -1,4 +1,4 @@
-package io.sentinelha.core.config;
+package io.sentinelha.resp.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,8 +18,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The real file system: POSIX where it is, whatever there is elsewhere. */
-final class DiskFileOps implements FileOps {
+/** The file system calls behind {@link AtomicFile}. Tests override them to inject failures. */
+public class FileOps {
+
+  public static final FileOps DISK = new FileOps();
 
   private static final int MOST_LINKS = 40;
   private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
@@ -27,18 +29,15 @@ final class DiskFileOps implements FileOps {
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rw-------");
 
-  @Override
   public byte[] read(Path file) throws IOException {
     return Files.readAllBytes(file);
   }
 
-  @Override
   public boolean isWritable(Path path) {
     return Files.isWritable(path);
   }
 
-  /** See proc_pid_mountinfo(5). */
-  @Override
+  /** Whether the file itself is a bind mount, which a rename cannot replace. Linux only. */
   public boolean isMountPoint(Path file) {
     try {
       String name = file.toRealPath().toString().replace("\\", "\\134").replace(" ", "\\040");
@@ -46,20 +45,19 @@ final class DiskFileOps implements FileOps {
           .lines()
           .anyMatch(line -> line.split(" ", -1)[MOUNT_POINT_FIELD].equals(name));
     } catch (IOException e) {
-      return false; // There is no such file, or this is not Linux.
+      return false; // The file does not exist, or this is not Linux.
     }
   }
 
-  @Override
   public boolean isReadableByAll(Path path) {
     try {
       return Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // Asked only for a warning; reading the file tells what is wrong with it.
+      return false; // Only used for a warning; reading the file reports the error.
     }
   }
 
-  @Override
+  /** Follows a chain of symbolic links, whose final target need not exist. */
   public Path followLinks(Path path) throws IOException {
     Path at = path;
     for (int links = 0; Files.isSymbolicLink(at); links++) {
@@ -71,21 +69,23 @@ final class DiskFileOps implements FileOps {
     return at;
   }
 
-  @Override
-  public Path createBeside(Path file) throws IOException {
-    String suffix = Long.toHexString(ThreadLocalRandom.current().nextLong());
-    Path temporary = file.resolveSibling(TemporaryNames.nameFor(file, suffix));
+  /** Creates an empty {@code <file>.tmp-<pid>-<random>} with mode 0600. */
+  public Path createTemporary(Path file) throws IOException {
+    String suffix =
+        ProcessHandle.current().pid()
+            + "-"
+            + Long.toHexString(ThreadLocalRandom.current().nextLong());
+    Path temporary = file.resolveSibling(file.getFileName() + AtomicFile.TEMPORARY + suffix);
     return isPosix(file)
         ? Files.createFile(temporary, PosixFilePermissions.asFileAttribute(OWNER_ONLY))
         : Files.createFile(temporary);
   }
 
-  @Override
   public void write(Path file, byte[] content) throws IOException {
     Files.write(file, content, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
   }
 
-  @Override
+  /** Writes in place without truncating first, so that no new disk space is needed. */
   public void overwrite(Path file, byte[] content) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       ByteBuffer rest = ByteBuffer.wrap(content);
@@ -96,8 +96,8 @@ final class DiskFileOps implements FileOps {
     }
   }
 
-  @Override
-  public void likeOriginal(Path file, Path original) throws IOException {
+  /** Copies the mode of the original and, where permitted, its owner and group. */
+  public void copyAttributes(Path file, Path original) throws IOException {
     if (!isPosix(file) || !Files.exists(original)) {
       return;
     }
@@ -106,7 +106,6 @@ final class DiskFileOps implements FileOps {
     Files.setPosixFilePermissions(file, wanted.permissions());
   }
 
-  /** Only root may give files away; for anybody else a file that is replaced changes its owner. */
   private static void copyOwner(Path file, PosixFileAttributes wanted) throws IOException {
     PosixFileAttributes has = Files.readAttributes(file, PosixFileAttributes.class);
     PosixFileAttributeView view =
@@ -119,30 +118,25 @@ final class DiskFileOps implements FileOps {
         view.setOwner(wanted.owner());
       }
     } catch (IOException e) {
-      return; // Not permitted: content and mode are what the supervisor depends on.
+      return; // Only root may change the owner. Content and mode are what matters.
     }
   }
 
-  @Override
   public void sync(Path file) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       channel.force(true);
     }
   }
 
-  @Override
   public void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  @Override
+  /** Makes the renames and new files in a directory durable. */
   public void syncDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    sync(directory);
   }
 
-  @Override
   public void delete(Path file) throws IOException {
     Files.deleteIfExists(file);
   }

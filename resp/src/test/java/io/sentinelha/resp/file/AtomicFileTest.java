@@ -1,4 +1,4 @@
-package io.sentinelha.resp.lines;
+package io.sentinelha.resp.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class WholeFileTest {
+final class AtomicFileTest {
 
   @TempDir private Path folder;
 
@@ -18,11 +18,11 @@ final class WholeFileTest {
   }
 
   @Test
-  void theModeOfAFileStays() throws IOException {
+  void keepsTheModeOfAnExistingFile() throws IOException {
     Path file = Files.writeString(folder.resolve("users"), "old");
-    for (String mode : new String[] {"rw-------", "rw-r-----"}) {
+    for (String mode : new String[] {"rw-------", "rw-r-----", "r--------"}) {
       Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
-      WholeFile.replace(file, new byte[] {'n', 'e', 'w'});
+      AtomicFile.save(file, new byte[] {'n', 'e', 'w'});
       assertThat(mode(file)).isEqualTo(mode);
     }
     assertThat(file).hasContent("new");
@@ -30,16 +30,16 @@ final class WholeFileTest {
   }
 
   @Test
-  void aNewFileIsItsOwnersAlone() throws IOException {
-    WholeFile.replace(folder.resolve("users"), new byte[0]);
+  void createsANewFileReadableOnlyByItsOwner() throws IOException {
+    AtomicFile.save(folder.resolve("users"), new byte[0]);
     assertThat(mode(folder.resolve("users"))).isEqualTo("rw-------");
   }
 
   @Test
-  void aLinkStaysOne() throws IOException {
+  void replacesTheTargetOfASymbolicLink() throws IOException {
     Path file = Files.writeString(folder.resolve("users"), "old");
     Path link = Files.createSymbolicLink(folder.resolve("link"), file);
-    WholeFile.replace(link, new byte[] {'n', 'e', 'w'});
+    AtomicFile.save(link, new byte[] {'n', 'e', 'w'});
     assertThat(link).isSymbolicLink();
     assertThat(file).hasContent("new");
   }
