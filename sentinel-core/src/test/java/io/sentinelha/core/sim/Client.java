@@ -5,9 +5,9 @@ import io.sentinelha.core.engine.Request;
 import java.util.Optional;
 
 /**
- * A client as libraries have it: asks the supervisors in turn where the primary is, connects, makes
- * sure of the role, then writes or reads. After an error, a timeout, a closed connection or a
- * {@code +switch-master} it asks again.
+ * A simulated Sentinel-aware client. It asks the supervisors in turn for the master, connects,
+ * verifies the role, and then writes or reads. It rediscovers the master after an error, a timeout,
+ * a closed connection or {@code +switch-master}.
  */
 public final class Client extends Host {
 
@@ -34,12 +34,12 @@ public final class Client extends Host {
     world.scheduler.in(1 + 53L * index % pause, this::turn);
   }
 
-  /** Whom it is connected to. */
+  /** The server that it is connected to. */
   public Optional<DataServer> server() {
     return server;
   }
 
-  /** When it last was served; -1 for never. */
+  /** The time of its last successful request, or -1. */
   public long servedAt() {
     return servedAt;
   }
@@ -113,7 +113,7 @@ public final class Client extends Host {
         () -> {
           DataServer.Outcome outcome = writes ? target.write(write) : DataServer.Outcome.READONLY;
           if (outcome == DataServer.Outcome.WAITS) {
-            return; // The timeout tells, or the end of the connection.
+            return; // The request times out or the connection closes.
           }
           boolean served = writes ? outcome == DataServer.Outcome.TAKEN : target.isPrimary();
           if (served && writes) {
@@ -142,10 +142,10 @@ public final class Client extends Host {
     }
   }
 
-  /** Does something at another host; if that is not there, the connection is refused. */
+  /** Runs work on another host after a network delay. A dead process refuses the connection. */
   private void exchange(Host at, Runnable work) {
     if (world.network.isCut(this, at) || at.isOff()) {
-      return; // The timeout tells.
+      return; // The request times out.
     }
     int thisSession = session;
     world.scheduler.in(
@@ -177,7 +177,7 @@ public final class Client extends Host {
     reply(by, session, this::drop);
   }
 
-  /** A supervisor announced that the primary is elsewhere now. */
+  /** Called when a supervisor announces a new master. */
   void switched(Member by) {
     if (informant.isPresent() && informant.get() == by) {
       reply(by, session, this::drop);
@@ -186,11 +186,11 @@ public final class Client extends Host {
 
   @Override
   protected void handle(Connection from, Request request) {
-    throw new AssertionError("nobody connects to a client");
+    throw new AssertionError("clients accept no connections");
   }
 
   @Override
   public void restart() {
-    throw new AssertionError("clients do not die");
+    throw new AssertionError("clients are never restarted");
   }
 }

@@ -8,9 +8,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * One connection of a supervisor, as TCP has it: in each direction messages arrive in order, late,
- * or, when the connection breaks first, not at all. A network that is cut holds them back; they go
- * on when it heals.
+ * A simulated TCP connection from a supervisor to another host. In each direction, messages arrive
+ * in order after a delay, unless the connection breaks first. A partition holds them back until it
+ * heals.
  */
 public final class Connection {
 
@@ -56,12 +56,12 @@ public final class Connection {
     return closed;
   }
 
-  /** Whether the client has no reason to think that it is over. */
+  /** Whether the supervisor has neither closed it nor been notified of its end. */
   public boolean seemsOpen() {
     return !closed && !buried;
   }
 
-  /** The client has heard that it is over. */
+  /** Records that the supervisor has been notified of the close. */
   void bury() {
     buried = true;
   }
@@ -70,7 +70,7 @@ public final class Connection {
     return buried;
   }
 
-  /** The server's machine took the connection. */
+  /** Called when the server's machine accepts the connection. */
   void open() {
     opened = true;
     serverLife = server.life();
@@ -89,7 +89,7 @@ public final class Connection {
       return;
     }
     if (!server.isAlive() || server.life() != serverLife) {
-      reset(); // Whoever was connected here is gone.
+      reset(); // The process that accepted the connection has died.
     } else if (server.isRunning()) {
       server.handle(this, request);
     } else {
@@ -129,7 +129,9 @@ public final class Connection {
     world.scheduler.at(lane.last, arrival);
   }
 
-  /** The network between both ends may work again: what was held back goes on, in order. */
+  /**
+   * Delivers held messages in order where the partition has healed. Returns true if none remain.
+   */
   boolean release() {
     boolean done = release(client, server, there);
     return release(server, client, back) && done;
@@ -152,14 +154,14 @@ public final class Connection {
     return true;
   }
 
-  /** Something between both ends drops the connection. */
+  /** The network drops the connection. */
   private void breakDown() {
     server.callers.remove(this);
-    opened = false; // Nothing more goes to the server, and all it sent before still comes.
+    opened = false; // Messages already sent by the server still arrive.
     sendReset();
   }
 
-  /** The server's end closes. */
+  /** Closes the connection from the server's side. */
   public void reset() {
     if (!closed) {
       server.callers.remove(this);
@@ -181,7 +183,7 @@ public final class Connection {
     world.scheduler.at(back.last, arrival);
   }
 
-  /** The supervisor's end closes. */
+  /** Closes the connection from the supervisor's side. */
   public void closedByClient() {
     closed = true;
     server.callers.remove(this);

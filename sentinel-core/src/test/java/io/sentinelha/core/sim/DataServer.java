@@ -20,13 +20,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A model of a Redis server, as far as supervisors and clients can tell it from a real one. */
+/** A simulated Redis server, modelled as far as supervisors and clients can observe it. */
 public final class DataServer extends Host {
 
   private static final long CRON_MILLIS = 1_000;
   private static final int SNAPSHOT_CRONS = 5;
 
-  /** The primary that this server belongs to, by name. */
+  /** The name of the monitored master whose group it belongs to. */
   public final String group;
 
   private final Replication replication = new Replication(this);
@@ -51,7 +51,7 @@ public final class DataServer extends Host {
   private long pausedUntil = -1;
   private long loadingUntil = -1;
 
-  /** Changes of role that it was ordered to make. */
+  /** The number of role change commands received. */
   int orders;
 
   /** A FAILOVER command waits for a replica: writes and PUBLISH block, and REPLICAOF is refused. */
@@ -63,18 +63,18 @@ public final class DataServer extends Host {
   private boolean wasSynchronous;
   public boolean refusesTransactions;
 
-  /** It cannot save, so it refuses writes and pings, and takes everything else. */
+  /** Saving fails, so it answers PING with an error (MISCONF) but accepts other commands. */
   public boolean cannotSave;
 
   /** What INFO reports as availability_zone. */
   String zone = "";
 
-  /** It was started from a file that names no history, as redis-server's append-only file. */
+  /** It started from a file without a replication ID, such as redis-server's append-only file. */
   boolean isNameless;
 
   public int promotions;
 
-  /** How much longer than usual it takes to fetch from another replica. */
+  /** Extra time that REPLICATION FETCH takes. */
   long fetchMillis;
 
   DataServer(World world, String group, String name, Endpoint address, Optional<Endpoint> follows) {
@@ -97,12 +97,12 @@ public final class DataServer extends Host {
     return follows;
   }
 
-  /** Whether this is a replica that is up to date but for what is on its way. */
+  /** Whether this is a replica whose replication link is up. */
   public boolean isLinked() {
     return replication.isUp();
   }
 
-  /** When it was last ordered to be a primary; -1 for never. */
+  /** The time of its last REPLICAOF NO ONE, or -1. */
   public long promotedAt() {
     return promotedAt;
   }
@@ -124,7 +124,7 @@ public final class DataServer extends Host {
     priority = value;
   }
 
-  /** Makes this server hold data that has nothing to do with its primary's, never synchronised. */
+  /** Gives it unrelated data and an unreachable master, so that it has never synchronized. */
   public void makeForeign() {
     replication.forget();
     data = Dataset.foreign(world.newId());
@@ -136,7 +136,9 @@ public final class DataServer extends Host {
     NONE,
     /** The transfer never ends; the replica keeps its old data. */
     ENDLESS,
-    /** The replica flushes and then cannot load the dump, as that of a newer Redis. */
+    /**
+     * The replica flushes its data and then cannot load the RDB, as if it came from a newer Redis.
+     */
     UNLOADABLE
   }
 
@@ -164,24 +166,24 @@ public final class DataServer extends Host {
     return wasReconfigured;
   }
 
-  /** What is in the file that a server finds when it starts. */
+  /** The data that a server finds on disk when it restarts. */
   public enum Start {
-    /** All that it had. */
+    /** All its data. */
     DATA,
-    /** What it had some seconds before it died. */
+    /** A snapshot from some seconds before the crash. */
     OLD,
-    /** Nothing. */
+    /** No data. */
     EMPTY,
-    /** Somebody else's data. */
+    /** The data of an unrelated server. */
     FOREIGN
   }
 
-  /** Whether it has ever come back: then it may have to read again what it had. */
+  /** Whether it has ever restarted. */
   public boolean wasRestarted() {
     return wasRestarted;
   }
 
-  /** Whether it held this stream once, and came back from a restart with less of it. */
+  /** Whether it lost part of this replication history in a restart. */
   public boolean hasForgotten(History stream) {
     return forgottenStreams.contains(stream.id());
   }
@@ -190,7 +192,7 @@ public final class DataServer extends Host {
     return !forgottenStreams.isEmpty();
   }
 
-  /** Whether this is a primary that came back without data which its replicas may still have. */
+  /** Whether this is a master that restarted without data that its replicas may still have. */
   public boolean lacksData() {
     return lacksData;
   }
@@ -200,9 +202,9 @@ public final class DataServer extends Host {
     restart(Start.DATA);
   }
 
-  /** Comes back as what its configuration says: what it was when it died. */
+  /** Restarts in the role that it had when it died. */
   public void restart(Start wanted) {
-    Start with = isFlushed && wanted == Start.DATA ? Start.OLD : wanted; // A flush saves nothing.
+    Start with = isFlushed && wanted == Start.DATA ? Start.OLD : wanted; // A flush is not saved.
     isFlushed = false;
     start();
     world.journal.note(this, "has " + with);
@@ -212,7 +214,7 @@ public final class DataServer extends Host {
     lacksData = with != Start.DATA && isPrimary();
     if (with != Start.DATA) {
       forgottenStreams.add(data.history().id());
-      forgottenStreams.add(data.history().previousId()); // A restart may have begun that one.
+      forgottenStreams.add(data.history().previousId()); // A restart may have forked it.
     }
     Dataset before = data;
     switch (with) {
@@ -222,13 +224,13 @@ public final class DataServer extends Host {
       case FOREIGN -> data = Dataset.foreign(world.newId());
     }
     if (with == Start.DATA || with == Start.OLD) {
-      participant.restart(with == Start.DATA); // An old file is what a reboot leaves.
+      participant.restart(with == Start.DATA); // A reboot can leave an old file.
     } else {
       participant.loseDisk();
     }
     if (isPrimary()) {
       participant.leaveHistory();
-      data.fork(world.newId()); // A primary that restarts begins a new stream.
+      data.fork(world.newId()); // A restarted master takes a new replication ID.
     }
     replication.begin();
 
@@ -280,16 +282,16 @@ public final class DataServer extends Host {
     replication.cron(crons);
   }
 
-  /** Why a write is not taken. */
+  /** The result of a write. */
   enum Outcome {
     TAKEN,
     READONLY,
     NOREPLICAS,
-    /** There is no answer yet. */
+    /** The write is blocked. */
     WAITS
   }
 
-  /** A client writes. */
+  /** Handles a client's write. */
   Outcome write(int id) {
     if (!isPrimary()) {
       return Outcome.READONLY;
@@ -307,7 +309,7 @@ public final class DataServer extends Host {
     return Outcome.TAKEN;
   }
 
-  /** Calls back when as many replicas as it is set to wait for have all that it has now. */
+  /** Calls back once {@code sync-replicas} replicas have acknowledged all current data. */
   void whenConfirmed(Runnable then) {
     if (guard.isSynchronous()) {
       replication.whenConfirmed(guard.syncReplicas(), then);
@@ -316,7 +318,7 @@ public final class DataServer extends Host {
     }
   }
 
-  /** A promise turns sync-replicas on. */
+  /** Enables {@code sync-replicas}, as a promise does. */
   void requireSyncReplicas() {
     guard = guard.isSynchronous() ? guard : guard.withSyncReplicas(1);
   }
@@ -388,7 +390,7 @@ public final class DataServer extends Host {
     } else if (request instanceof Request.AddMember add) {
       answer(from, 0, participant.add(add));
     } else {
-      throw new AssertionError("a data node is never asked " + request);
+      throw new AssertionError("unexpected request to a data server:  " + request);
     }
   }
 
@@ -396,12 +398,12 @@ public final class DataServer extends Host {
     to.back(new Event.ProtocolAnswered(to.link(), to.attempt(), epoch, error));
   }
 
-  /** Asks a supervisor to have another server take over, as the bundled one does when it ends. */
+  /** Publishes a handover request, as a bundled master does when it shuts down. */
   void askToLeave(Farewell farewell) {
     publish(client -> new Event.PrimaryLeaves(client.link(), client.attempt(), farewell));
   }
 
-  /** PUBLISH on the channel of hellos. */
+  /** Publishes on the hello channel. */
   public void publish(String payload) {
     publish(client -> new Event.HelloHeard(client.link(), client.attempt(), payload));
   }
@@ -418,7 +420,7 @@ public final class DataServer extends Host {
     }
   }
 
-  /** Reads its data from disk for so long, and obeys nobody meanwhile. */
+  /** Simulates loading the data set, during which commands fail with LOADING. */
   void loadFor(long millis) {
     loadingUntil = world.scheduler.now() + millis;
   }
@@ -458,7 +460,7 @@ public final class DataServer extends Host {
             : fence.refusal(change);
     boolean isByHand = change.plain() && change.epoch().isEmpty();
     if (refusal.isEmpty() && (isByHand || isPrimary() || !change.primary().equals(follows))) {
-      follow(change.primary()); // From a supervisor, the same primary again lifts no fence.
+      follow(change.primary()); // A supervisor naming the current master does not lift a fence.
     }
     from.back(new Event.RoleChangeAnswered(from.link(), from.attempt(), refusal));
     for (Connection other : new ArrayList<>(callers)) {
@@ -480,13 +482,13 @@ public final class DataServer extends Host {
     new ArrayList<>(callers).stream().filter(blocked::remove).forEach(Connection::reset);
   }
 
-  /** Somebody makes it a primary, and no supervisor wanted that. */
+  /** Promotes it by hand, without a supervisor. */
   public void stray() {
     strays = true;
     follow(Optional.empty());
   }
 
-  /** Whether it has had no order from a supervisor since somebody made it a primary. */
+  /** Whether it was promoted by hand and no supervisor has reconfigured it since. */
   public boolean strays() {
     return strays;
   }
@@ -495,7 +497,7 @@ public final class DataServer extends Host {
   public void follow(Optional<Endpoint> whom) {
     boolean promoted = whom.isEmpty();
     if (promoted) {
-      promotedAt = world.scheduler.now(); // A primary obeys this by remaining one.
+      promotedAt = world.scheduler.now(); // This also counts for a server that is already a master.
     }
     boolean wasFenced = fence.isUp();
 
@@ -533,7 +535,7 @@ public final class DataServer extends Host {
     attached.forEach(client -> client.cutOff(this));
   }
 
-  /** Its role, its data and what it refuses, for the message of a failure. */
+  /** Its role, data and fence, for failure messages. */
   public String describe() {
     History own = data.history();
     return String.format(
@@ -549,7 +551,7 @@ public final class DataServer extends Host {
         fence.isUp() ? ", fenced in " + fence.epoch() : "");
   }
 
-  /** What INFO says. */
+  /** Its INFO reply. */
   NodeInfo info() {
     List<Endpoint> replicas = isPrimary() ? replication.attached() : List.of();
     boolean replica = follows.isPresent();

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * What a data node holds: the writes of a stream in order, and the stream's lineage. Its offset
- * counts entries; an entry that is no write, such as a keep-alive, is 0.
+ * The data of a simulated server: a log of write IDs and the replication IDs of its history. The
+ * offset counts entries. An entry that is not a write, such as a replication PING, is 0.
  */
 public final class Dataset {
 
@@ -26,12 +26,12 @@ public final class Dataset {
     this.size = size;
   }
 
-  /** Nothing, at some offset of a stream of its own. */
+  /** An empty data set that starts at the given offset of a replication history. */
   static Dataset empty(String stream, long origin) {
     return new Dataset(stream, origin, new int[16], 0);
   }
 
-  /** Something, but no write of this group. */
+  /** A data set with one entry and none of this group's writes. */
   static Dataset foreign(String stream) {
     return new Dataset(stream, 1_000_000, new int[16], 1);
   }
@@ -47,12 +47,12 @@ public final class Dataset {
     return origin + size;
   }
 
-  /** How much is in here, keep-alives included. */
+  /** The number of entries, including replication PINGs. */
   long writes() {
     return size;
   }
 
-  /** The writes of clients alone. */
+  /** The number of client writes. */
   long changes() {
     return Arrays.stream(entries, 0, size).filter(entry -> entry != 0).count();
   }
@@ -76,14 +76,14 @@ public final class Dataset {
     entries[size++] = entry;
   }
 
-  /** Begins a stream of its own that continues the present one. */
+  /** Switches to a new replication ID and keeps the current one as the secondary ID. */
   void fork(String newStream) {
     previous = stream;
     forkedAt = offset() + 1;
     stream = newStream;
   }
 
-  /** Whether somebody who holds {@code other} needs only what is missing at its end. */
+  /** Whether a replica holding {@code other} can resynchronize partially from this data set. */
   boolean continues(Dataset other, long backlog) {
     boolean same = other.stream.equals(stream) && other.offset() <= offset();
     boolean prior = other.stream.equals(previous) && other.offset() < forkedAt;
@@ -93,21 +93,20 @@ public final class Dataset {
         && offset() - other.offset() <= backlog;
   }
 
-  /** Takes the source's lineage after a partial synchronisation was granted. */
+  /** Adopts the source's replication ID after a partial resynchronization. */
   void adoptStreamOf(Dataset source) {
     if (!stream.equals(source.stream)) {
       fork(source.stream);
     }
   }
 
-  /** Takes what the source has up to an offset. */
+  /** Appends the source's entries up to an offset. */
   void catchUp(Dataset source, long upTo) {
     for (long at = offset(); at < upTo; at++) {
       append(source.entries[(int) (at - source.origin)]);
     }
   }
 
-  /** Whether a write is in here. */
   public boolean contains(int write) {
     for (int i = size - 1; i >= 0; i--) {
       if (entries[i] == write) {
@@ -117,7 +116,7 @@ public final class Dataset {
     return false;
   }
 
-  /** Sets a flag for every write that is in here. */
+  /** Sets the bit of every write that it contains. */
   public void mark(BitSet writes) {
     for (int i = 0; i < size; i++) {
       writes.set(entries[i]);

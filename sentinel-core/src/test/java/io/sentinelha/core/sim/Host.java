@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 
-/** A process with an address on a machine of its own: a data node, a supervisor or a client. */
+/**
+ * A simulated process on its own machine: a data server, a supervisor or a client. It can be
+ * killed, paused and restarted.
+ */
 public abstract class Host {
 
   public final World world;
   public final String name;
   public final Endpoint address;
 
-  /** The place among all hosts of the world, from 0. */
+  /** The zero-based index among the simulation's hosts. */
   public final int index;
 
   /** Connections of supervisors to this host. */
@@ -29,7 +32,7 @@ public abstract class Host {
   private boolean off;
   private int life;
 
-  /** A host that still has to be added to the world, once its own class is known to it. */
+  /** The subclass constructor must register the host with {@link World#add}. */
   protected Host(World world, String name, Endpoint address) {
     this.world = world;
     this.name = name;
@@ -45,22 +48,27 @@ public abstract class Host {
     return paused;
   }
 
-  /** Whether the whole machine is gone, so that nobody even refuses a connection. */
+  /** Whether the machine is powered off, so that connections time out instead of being refused. */
   public final boolean isOff() {
     return off;
   }
 
-  /** Whether the host does anything now. */
+  /** Whether the process is alive and not paused. */
   public final boolean isRunning() {
     return alive && !paused;
   }
 
-  /** How often this process has died: what was begun in an earlier life is void. */
+  /**
+   * The incarnation number, incremented on every crash. Work from earlier incarnations is
+   * discarded.
+   */
   public final int life() {
     return life;
   }
 
-  /** Work that reaches the process: done at once, or when it wakes, or never if it dies. */
+  /**
+   * Delivers work to the process. It is queued while the process is paused and dropped if it dies.
+   */
   public final void receive(Runnable work) {
     if (paused) {
       heldBack.add(work);
@@ -72,15 +80,15 @@ public abstract class Host {
   /** Answers a request that came over a connection. */
   protected abstract void handle(Connection from, Request request);
 
-  /** Starts again after a death. */
+  /** Restarts the process after a crash. */
   public abstract void restart();
 
-  /** The process dies; its machine closes the connections. */
+  /** Kills the process. Its machine resets the open connections. */
   public void kill() {
     die(false);
   }
 
-  /** The machine loses its power: the others merely hear nothing any more. */
+  /** Powers off the machine. Peers receive no reset. */
   public void powerOff() {
     die(true);
   }
@@ -100,10 +108,10 @@ public abstract class Host {
     died();
   }
 
-  /** What else ends with the process. */
+  /** Discards the subclass's volatile state. */
   protected void died() {}
 
-  /** Alive again, in a new life. */
+  /** Marks the process as alive again. */
   protected final void start() {
     world.journal.note(this, "starts");
     alive = true;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What happened, as one number: a hash over every event, effect and write, in order. On demand also
- * as lines of text for people; nothing is written down otherwise, because a seed can be run again.
+ * The record of a simulation run: a hash of every event, effect and write, in order, and optionally
+ * a readable transcript. The transcript is off by default, because any seed can be rerun.
  */
 public final class Journal {
 
@@ -20,7 +20,7 @@ public final class Journal {
     this.scheduler = scheduler;
   }
 
-  /** From now on lines are written. */
+  /** Turns on the transcript. */
   public void writeLines() {
     writesLines = true;
   }
@@ -35,12 +35,11 @@ public final class Journal {
     hash = x ^ x >>> 29;
   }
 
-  /** The hash of all that happened so far. */
   public long hash() {
     return hash;
   }
 
-  /** Something that happened to a host. */
+  /** Records an event on a host in the hash and the transcript. */
   public void note(Host who, String what) {
     mix(who.index); // Not the text, so that rewording it leaves the hash unchanged.
     if (writesLines) {
@@ -48,7 +47,7 @@ public final class Journal {
     }
   }
 
-  /** A line without effect on the hash. Callers ask {@link #writesLines} first. */
+  /** Adds a transcript line without changing the hash. Check {@link #writesLines} first. */
   public void line(String who, String what) {
     long now = scheduler.now();
     StringBuilder text = new StringBuilder().append(now / 1_000).append('.');

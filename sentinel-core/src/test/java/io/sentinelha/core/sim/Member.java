@@ -13,16 +13,15 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * One supervisor of the group, of whatever kind. Kinds differ in their rules; they share the
- * network, a clock that may be wrong, a disk that may be slow or fail, and what clients ask of
- * them.
+ * The base class of simulated supervisors, both this product's and Redis Sentinel. It provides
+ * network access, a clock that can drift or jump, and a disk that can be slow or fail.
  */
 public abstract class Member extends Host {
 
   public final List<Notice> notices = new ArrayList<>();
   private BiConsumer<Member, Notice> listener = (who, notice) -> {};
 
-  // The clock: local time passes at its own rate and may jump.
+  // The local clock.
   private long clockFrom;
   private boolean wasClockSetBack;
   private long clockBase;
@@ -38,52 +37,51 @@ public abstract class Member extends Host {
     this.clockBase = clockFrom;
   }
 
-  /** Its id in the group. */
   public abstract String runId();
 
-  /** Begins to watch, in its first life. */
+  /** Starts monitoring for the first time. */
   public abstract void begin();
 
-  /** Where it sends clients that ask for a primary; empty when it does not know the name. */
+  /** The master address that it gives to clients; empty if it does not know the name. */
   public abstract Optional<Endpoint> addressOf(String primaryName);
 
   public abstract boolean isFailingOver(String primaryName);
 
-  /** How many other supervisors it knows to watch a primary. */
+  /** The number of other supervisors that it knows for a master. */
   public abstract int peersOf(String primaryName);
 
-  /** How many replicas of a primary it knows. */
+  /** The number of replicas that it knows for a master. */
   public abstract int replicasOf(String primaryName);
 
-  /** What a crash would leave of its promises about a master. */
+  /** Its persisted election state for a master. */
   public abstract Promises promises(String primaryName);
 
-  /** News over a connection of its own. */
+  /** Handles an event on one of its outgoing connections. */
   protected abstract void heard(Connection connection, Event event);
 
   /**
-   * What is on disk.
+   * The election state on disk, which survives a crash.
    *
-   * @param voters the supervisors known to watch the primary, this one included
+   * @param voters the number of known supervisors of the master, including this one
    */
   public record Promises(
       long currentEpoch, long leaderEpoch, long configEpoch, Endpoint address, int voters) {}
 
   // The clock.
 
-  /** The present moment on this host's own clock. */
+  /** The current time on this host's clock. */
   public final long localNow() {
     long passed = world.scheduler.now() - clockFrom;
     return clockBase + passed + passed * clockDrift / 1_000;
   }
 
-  /** How long the world must go on until the own clock shows this moment. */
+  /** The simulated time until the local clock reaches {@code moment}. */
   protected final long untilLocal(long moment) {
     long left = Math.max(0, moment - localNow());
     return clockDrift == 0 ? left : Math.max(1, left * 1_000 / (1_000 + clockDrift));
   }
 
-  /** The clock jumps; backwards it merely stands still for whoever needs it to be monotonic. */
+  /** Steps the clock. After a backward step, a monotonic reader sees it stand still. */
   public final void jumpClock(long millis) {
     world.journal.note(this, "clock jumps by " + millis + " ms");
     clockBase = localNow() + millis;
@@ -95,7 +93,7 @@ public abstract class Member extends Host {
     return wasClockSetBack;
   }
 
-  /** From now on the clock gains this many milliseconds a second; negative to lose. */
+  /** Makes the clock gain this many milliseconds per second, or lose them if negative. */
   public final void driftClock(int perMille) {
     clockBase = localNow();
     clockFrom = world.scheduler.now();
@@ -113,13 +111,13 @@ public abstract class Member extends Host {
     return diskFails;
   }
 
-  /** A save takes from one millisecond to this many; 0 for what is usual in the world. */
+  /** Sets the maximum latency of a save in milliseconds; 0 restores the simulation's default. */
   public final void slowDisk(int spread) {
     world.journal.note(this, "disk takes up to " + spread + " ms");
     diskSpread = spread;
   }
 
-  /** Every save takes so much longer. */
+  /** Adds a fixed delay to every save. */
   final void delayDisk(long millis) {
     diskDelay = millis;
   }
@@ -130,7 +128,7 @@ public abstract class Member extends Host {
 
   // The network.
 
-  /** Opens a connection; {@link #heard} tells the outcome unless it is closed before. */
+  /** Opens a connection. {@link #heard} receives the result unless it is closed first. */
   protected final Connection connect(
       LinkId link, ChannelKind kind, long attempt, Endpoint to, int timeoutMillis) {
     Host target = world.host(to).orElse(world.nowhere);
@@ -173,7 +171,7 @@ public abstract class Member extends Host {
         new Event.ChannelClosed(connection.link(), connection.kind(), connection.attempt(), cause));
   }
 
-  /** Something came over a connection; its life ends with this process, or with its closing. */
+  /** Delivers an event from a connection, unless the connection has been closed. */
   final void arrived(Connection connection, Event event) {
     if (connection.isClosed()) {
       return;
@@ -190,7 +188,7 @@ public abstract class Member extends Host {
     }
   }
 
-  // What the world hears of it.
+  // Notifying observers.
 
   public final void onNotice(BiConsumer<Member, Notice> told) {
     listener = told;
@@ -222,7 +220,7 @@ public abstract class Member extends Host {
             reply.leaderEpoch()));
   }
 
-  /** Sends a request, watched by whoever watches the world. */
+  /** Sends a request and notifies the observers. */
   protected final void send(Connection connection, Request request) {
     if (!(request instanceof Request.Ping)) {
       tell(connection, request);

@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * The network between all hosts. Each direction between two hosts can be cut by itself. Messages of
- * different connections overtake each other, because each draws its own delay.
+ * The simulated network. Each direction between two hosts can be partitioned separately. Every
+ * message draws its own delay, so messages on different connections can be reordered.
  */
 public final class Network {
 
   /** What happens to one message. */
   enum Fate {
     ARRIVES,
-    /** The message and all behind it are late by a retransmission or more. */
+    /** The message and those after it are delayed by retransmission. */
     STALLS,
     /** The connection is dropped. */
     BREAKS
@@ -35,18 +35,18 @@ public final class Network {
     this.random = random;
   }
 
-  /** A message takes from one millisecond to this many. */
+  /** Sets the maximum latency. The minimum is 1 ms. */
   public void latencyUpTo(int millis) {
     latencySpread = millis;
   }
 
-  /** How many of 100,000 messages break their connection, and how many stall it. */
+  /** Sets how many of 100,000 messages break their connection, and how many stall it. */
   public void disturb(int breaking, int stalling) {
     breaks = breaking;
     stalls = stalling;
   }
 
-  /** How many of 100,000 hellos are heard twice, the second time up to seconds later. */
+  /** Sets how many of 100,000 hello messages are delivered again, up to 8 s later. */
   public void duplicate(int hellos) {
     duplicates = hellos;
   }
@@ -101,7 +101,7 @@ public final class Network {
     mendWay(b, a);
   }
 
-  /** Ends all cuts. */
+  /** Heals all partitions. */
   public void heal() {
     java.util.Arrays.fill(cuts, 0);
     anyCut = false;

@@ -8,54 +8,54 @@ import io.sentinelha.core.engine.Request;
 import io.sentinelha.quorum.view.Term;
 
 /**
- * Watches a world: told of each thing at the moment at which it happens, before anything follows
- * from it. Throws {@link Violation} when a rule is broken.
+ * Receives each event of a simulation run synchronously, before its consequences. Invariant
+ * checkers implement it and throw {@link Violation}.
  */
 public interface Observer {
 
   /** A server has begun to lead a term, and may confirm writes. */
   default void leads(DataServer node, Term term) {}
 
-  /** A supervisor answers a peer. */
+  /** A supervisor answers IS-MASTER-DOWN-BY-ADDR. */
   default void answered(Member who, Request.IsDown question, Reply.DownState answer) {}
 
-  /** A supervisor asks a peer. */
+  /** A supervisor sends IS-MASTER-DOWN-BY-ADDR. */
   default void asked(Member who, Request.IsDown question) {}
 
-  /** A supervisor says hello. */
+  /** A supervisor sends a hello message. */
   default void greeted(Member who, Request.Hello hello) {}
 
-  /** A supervisor orders a data node to change its role. */
+  /** A supervisor sends REPLICAOF. */
   default void ordered(Member who, DataServer node, Request.ChangeRole order) {}
 
-  /** A supervisor has a data node hold writes back, or go on with them. */
+  /** A supervisor pauses or unpauses writes on a server. */
   default void paused(Connection over, Request.PauseWrites pause) {}
 
-  /** A supervisor sends a client to a primary. */
+  /** A supervisor gives a client a master's address. */
   default void directed(Member who, String group, Endpoint to) {}
 
-  /** A supervisor announces something. */
+  /** A supervisor publishes an event. */
   default void announced(Member who, Notice notice) {}
 
-  /** A supervisor wants this to be saved. */
+  /** A supervisor requests a save of its state. */
   default void wantsSaved(Member who, DurableState state) {}
 
-  /** A supervisor's disk has this now, instead of what it had before. */
+  /** A supervisor's state has reached the disk. */
   default void saved(Member who, DurableState before, DurableState after) {}
 
-  /** A supervisor starts with what is on its disk. */
+  /** A supervisor starts from its saved state. */
   default void started(Member who, DurableState loaded) {}
 
-  /** A replica became a primary, by whoever's order. */
+  /** A replica has become a master, through a supervisor or by hand. */
   default void promoted(DataServer node) {}
 
-  /** A data node took a write. */
+  /** A server has accepted a write. */
   default void accepted(int write, DataServer by) {}
 
-  /** A client heard that its write was taken. */
+  /** A client has received the acknowledgement of a write. */
   default void acknowledged(int write) {}
 
-  /** A data node has other data now than before. */
+  /** A server's data set has been replaced. */
   default void replaced(DataServer node, Dataset before, Discard why) {}
 
   /** Why a data node lost data. */

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The shell around a simulated bundled server's {@link ServerState}. Every rule is that class's, as
- * in the real server.
+ * A simulated bundled server's part in the lossless protocol. It delegates all decisions to the
+ * production {@link ServerState}.
  */
 final class Participant {
 
@@ -156,7 +156,7 @@ final class Participant {
     state = state.promise(term).flatMap(next -> next.lead(view, true, position())).orElseThrow();
   }
 
-  /** The lines of INFO that what-if reads again from the supervisor's view. */
+  /** The INFO fields that WHATIF parses from the supervisor's view. */
   String infoText() {
     Report report = report();
     return "atomicvar_api:java\nreplication_member:"

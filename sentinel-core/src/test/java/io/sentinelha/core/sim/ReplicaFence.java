@@ -3,7 +3,9 @@ package io.sentinelha.core.sim;
 import io.sentinelha.core.engine.Request;
 import java.util.Optional;
 
-/** REPLICATION FENCE and its relatives, with which servers of release fba73d48 are failed over. */
+/**
+ * Simulates REPLICATION FENCE and DEMOTE, which are used to fail over servers of release fba73d48.
+ */
 final class ReplicaFence {
 
   private static final Optional<String> STALE = Optional.of("STALEEPOCH");
@@ -35,7 +37,7 @@ final class ReplicaFence {
     isUp = false;
   }
 
-  /** Why a role change is refused. */
+  /** The error for a role change, if the fence forbids it. */
   Optional<String> refusal(Request.ChangeRole order) {
     boolean isOver = isUp && order.epoch().orElse(epoch) < epoch;
     return isOver ? STALE : Optional.empty();

@@ -12,29 +12,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Asynchronous replication as seen from one server, in both of its roles. A replica connects, is
- * given what it misses or everything, then follows and acknowledges every second. Writes are
- * acknowledged to clients without waiting for any of this.
+ * Simulates one server's replication, as master and as replica. A replica connects, resynchronizes
+ * partially or fully, then applies the stream and acknowledges once a second. Client replies wait
+ * for acknowledgements only if {@code sync-replicas} is set.
  */
 final class Replication {
 
   private enum State {
     DOWN,
     CONNECTING,
-    /** Everything is being transferred; the former data is still there. */
+    /** A full sync is in progress; the old data is still present. */
     LOADING,
     UP
   }
 
   private static final int KEEP_ALIVE_CRONS = 2;
 
-  /** What a primary knows of a replica. */
+  /** The master's state for one replica. */
   private static final class Follower {
     final int link;
     long ackAt;
     long confirmed = -1;
 
-    /** Whether it was told the term of this master when the link began. */
+    /** Whether the replica received this master's term in the handshake. */
     boolean isAdmitted;
 
     String memberId = "";
@@ -64,11 +64,11 @@ final class Replication {
   /** The link number at which a fetch began; -1 if none is under way. */
   private int fetching = -1;
 
-  // As a primary.
+  // As a master.
   private final Map<DataServer, Follower> followers = new LinkedHashMap<>();
   private final List<Waiting> waiting = new ArrayList<>();
 
-  /** A reply that leaves when so many replicas have come so far. */
+  /** A client reply that waits until enough replicas acknowledge an offset. */
   private record Waiting(int replicas, long offset, Runnable then) {}
 
   Replication(DataServer me) {
@@ -104,7 +104,7 @@ final class Replication {
     return everUp ? (now() - downSince) / 1_000 : -1;
   }
 
-  /** Everything ends, as when the process dies. */
+  /** Drops all links, as when the process dies. */
   void forget() {
     link++;
     state = State.DOWN;
@@ -112,7 +112,7 @@ final class Replication {
     dropFollowers();
   }
 
-  /** A new process. */
+  /** Resets the state after a restart. */
   void begin() {
     refusesMaster = false;
     fetching = -1;
@@ -125,11 +125,10 @@ final class Replication {
 
   void endFollowing() {
     fetching = -1;
-    everUp =
-        false; // Made a replica again, it reports -1 seconds until it is linked, as Redis does.
+    everUp = false; // Like Redis, report -1 until linked again.
     link++;
     state = State.DOWN;
-    // The followers stay: they hold a prefix of this stream and need only reconnect.
+    // The replicas hold a prefix of this stream, so they only need to reconnect.
     dropFollowers();
   }
 
@@ -159,7 +158,7 @@ final class Replication {
       return;
     }
     if (follower.isAdmitted && !view.equals(me.participant.led())) {
-      sendTo(replica, number); // The announcement may have met a cut.
+      sendTo(replica, number); // A partition may have dropped the announcement.
       return;
     }
     follower.stored = view;
@@ -195,7 +194,7 @@ final class Replication {
     return -1;
   }
 
-  /** Tells the master how far it has come, where replies wait for that. */
+  /** Acknowledges the current offset to a master with {@code sync-replicas}. */
   private void confirmTo(DataServer source) {
     if (source.isSynchronous() && !world().network.isCut(me, source)) {
       int number = link;
@@ -209,7 +208,7 @@ final class Replication {
     }
   }
 
-  /** Whoever it followed is not followed any more, but may be again. */
+  /** Drops the link to the master, which may be reconnected later. */
   void stopFollowing() {
     down();
   }
@@ -269,7 +268,7 @@ final class Replication {
     me.data().adoptStreamOf(source);
   }
 
-  /** A new promise or term. Replies that wait stay, since the same master may win. */
+  /** Closes all links after a new promise or term. Pending replies stay, as this master may win. */
   void closeLinks() {
     if (!me.isPrimary() && state != State.DOWN) {
       down();
@@ -287,7 +286,7 @@ final class Replication {
       DataServer replica = entry.getKey();
       int number = entry.getValue().link;
       if (me.isOff() || world().network.isCut(me, replica)) {
-        continue; // It finds out by the silence.
+        continue; // The replica will time out.
       }
       world()
           .scheduler
@@ -327,7 +326,7 @@ final class Replication {
     }
   }
 
-  /** Connects to the primary if it can be reached. */
+  /** Connects to the master if it is reachable. */
   void connect() {
     boolean isSilent = me.fence.isUp() || fetching >= 0;
     if (!me.isRunning() || me.isPrimary() || isSilent || state != State.DOWN) {
@@ -352,7 +351,7 @@ final class Replication {
             () -> source.receive(() -> source.replication().requested(me, number)));
   }
 
-  /** The handshake: whether this replica hangs up on that server. */
+  /** Whether this replica rejects the source during the handshake. */
   private boolean refuses(DataServer source) {
     Participant own = me.participant;
     refusesMaster = own.state().view().isPresent() && !source.participant.isManaged();
@@ -363,7 +362,7 @@ final class Replication {
     return world().network.isCut(me, other) || world().network.isCut(other, me);
   }
 
-  /** A replica asks to be synchronised. */
+  /** Handles a replica's PSYNC. */
   private void requested(DataServer replica, int number) {
     Replication its = replica.replication();
     boolean present = its.link == number && replica.isAlive() && !replica.isPrimary();
@@ -451,7 +450,7 @@ final class Replication {
     heardAt = now();
     acknowledge();
     confirmTo(source);
-    // What was written while the answer was on its way.
+    // Send the writes made during the synchronization.
     source.replication().sendTo(me, link);
   }
 
@@ -473,7 +472,7 @@ final class Replication {
     if (follower != null && follower.link == number) {
       follower.ackAt = now();
     } else if (replica.replication().link == number) {
-      // It believes in a link that is gone here.
+      // The replica is using a link that the master has dropped.
       world()
           .scheduler
           .in(
@@ -486,7 +485,7 @@ final class Replication {
     }
   }
 
-  /** Sends what is new to everybody who follows. */
+  /** Sends new entries to all replicas. */
   void spread() {
     for (Map.Entry<DataServer, Follower> entry : followers.entrySet()) {
       sendTo(entry.getKey(), entry.getValue().link);
@@ -496,7 +495,7 @@ final class Replication {
   private void sendTo(DataServer replica, int number) {
     Replication its = replica.replication();
     if (its.link != number || its.state != State.UP || world().network.isCut(me, replica)) {
-      return; // Sent again with what follows, once the way is free.
+      return; // Resent with the next entries after the partition heals.
     }
     Dataset source = me.data();
     long upTo = source.offset();
@@ -520,7 +519,7 @@ final class Replication {
       me.data().catchUp(source, upTo);
       spread();
     }
-    // Arrivals may overtake each other here, which the bytes of a real stream cannot.
+    // Deliveries can be reordered in this model, unlike in a real stream.
     if (view.isPresent() && stored.filter(own -> !view.get().isAfter(own)).isEmpty()) {
       me.participant.follow(view.get());
       stored = view;

@@ -4,9 +4,9 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual time in milliseconds: tasks run at their moment, those of one moment in the order in
- * which they came. The near future is a wheel with a slot for every millisecond, because nearly
- * every task of a simulation is due soon; what is further away waits in a queue.
+ * The simulation's virtual clock and task queue. Tasks run in time order, and those of the same
+ * millisecond in submission order. Nearly all tasks are due soon, so they go into a timing wheel
+ * with 1 ms slots; later ones wait in a priority queue.
  */
 public final class Scheduler {
 
@@ -42,7 +42,7 @@ public final class Scheduler {
     return now;
   }
 
-  /** Plans work for a moment; for one that has passed, for now, behind what is due now. */
+  /** Schedules a task. If the time has passed, it runs after the tasks that are due now. */
   public void at(long moment, Runnable work) {
     Task task = new Task(Math.max(now, moment), sequence++, work);
     if (task.moment - now < SPAN) {
@@ -67,7 +67,7 @@ public final class Scheduler {
     last[slot] = task;
   }
 
-  /** Runs everything up to a moment, which then is the present. */
+  /** Runs all tasks up to {@code moment} and advances the clock to it. */
   public void runUntil(long moment) {
     while (true) {
       runSlot((int) now & MASK);
@@ -90,7 +90,9 @@ public final class Scheduler {
     }
   }
 
-  /** What has come near enters the wheel before anything planned later for the same moment. */
+  /**
+   * Moves tasks into the wheel as they come in range, ahead of any scheduled for that time later.
+   */
   private void takeFromFar() {
     Task head;
     while ((head = far.peek()) != null && head.moment - now < SPAN) {

@@ -24,10 +24,10 @@ import java.util.function.LongFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** A real engine with a model shell around it. */
+/** A simulated supervisor: the production engine with a simulated network, disk and timers. */
 public final class Supervisor extends Member {
 
-  /** How the engine takes a step. */
+  /** Runs one engine step, so that tests can record it. */
   @FunctionalInterface
   interface Stepper {
     List<Effect> step(Engine engine, long now, Event event);
@@ -40,7 +40,7 @@ public final class Supervisor extends Member {
   private final Map<Long, Connection> connections = new HashMap<>();
   private final Map<Long, Consumer<Reply>> questions = new HashMap<>();
 
-  /** What each data node last reported to this life of the engine, by place in the world. */
+  /** The last INFO from each server since the engine started, by host index. */
   private final Map<Integer, NodeInfo> reports = new HashMap<>();
 
   private final DurableState firstState;
@@ -70,12 +70,12 @@ public final class Supervisor extends Member {
     return new Engine(disk, address.port(), random, localNow());
   }
 
-  /** Periods that it is given at every start. */
+  /** Sets timing overrides that are applied at every start. */
   public void tune(Map<Period, Long> wanted) {
     periods = wanted;
   }
 
-  /** Before each step, another engine may take the place of the one that is. */
+  /** Sets a hook that may replace the engine before each step. */
   void exchange(UnaryOperator<Engine> exchange) {
     beforeStep = exchange;
   }
@@ -84,7 +84,7 @@ public final class Supervisor extends Member {
     return random;
   }
 
-  /** Only before it has begun. */
+  /** Records all steps. Call before the supervisor starts. */
   void recordWith(Recorder recorder) {
     random = recorder.random();
     stepper = recorder::step;
@@ -107,7 +107,7 @@ public final class Supervisor extends Member {
     }
   }
 
-  /** The wall clock is that of the world. */
+  /** Restores a saved pause, using simulated time as the wall clock. */
   private void restore(DurableState.Primary primary, DurableState.Pause pause) {
     long left = pause.until() - world.scheduler.now();
     feed(
@@ -127,7 +127,7 @@ public final class Supervisor extends Member {
     return disk;
   }
 
-  /** What a data node last told this life of the engine about itself. */
+  /** The last INFO from a server since the engine started. */
   public Optional<NodeInfo> reportOf(DataServer node) {
     return Optional.ofNullable(reports.get(node.index));
   }
@@ -173,7 +173,7 @@ public final class Supervisor extends Member {
     throw new AssertionError(name + " does not watch " + primaryName);
   }
 
-  /** Asks as an operator or a peer would; the answer comes later, or never. */
+  /** Submits a request from an operator or a peer. The reply may come later or never. */
   public void ask(LongFunction<Event> question, Consumer<Reply> then) {
     long id = ++lastRequest;
     questions.put(id, then);
@@ -192,7 +192,7 @@ public final class Supervisor extends Member {
     waitingSave = Optional.empty();
   }
 
-  /** Starts again with what was on disk. */
+  /** Restarts from the state on disk. */
   @Override
   public void restart() {
     start();
@@ -200,7 +200,7 @@ public final class Supervisor extends Member {
     begin();
   }
 
-  /** Starts again with the configuration file that it was first given. */
+  /** Restarts from its initial configuration, as if the saved state were lost. */
   void restartWithFirstState() {
     disk = firstState;
     restart();
@@ -217,7 +217,7 @@ public final class Supervisor extends Member {
     if (event instanceof Event.ChannelClosed) {
       connection.bury();
     }
-    // What arrives behind the end of a connection says nothing to the engine.
+    // The engine ignores replies that arrive after the connection has closed.
     if (event instanceof Event.InfoAnswered answer
         && answer.info().isPresent()
         && !connection.isBuried()) {
@@ -245,7 +245,7 @@ public final class Supervisor extends Member {
     }
   }
 
-  /** Finds out how far everything has been heard, as the real shell does. */
+  /** Probes the event loop's lag, as the production shell does. */
   private void sound() {
     long now = localNow();
     if (!isSounding && now - soundedAt >= SOUNDING_MILLIS) {
@@ -275,14 +275,14 @@ public final class Supervisor extends Member {
     }
   }
 
-  /** Wakes the engine, unless something else has meanwhile and the time has not come any more. */
+  /** Sends the engine a tick, unless its deadline has moved meanwhile. */
   private void wake(int thatLife, long planned) {
     if (thatLife != life() || wakePlanned != planned) {
       return;
     }
     wakePlanned = Long.MAX_VALUE;
     if (isPaused()) {
-      return; // Waking up is a tick by itself.
+      return; // Resuming sends a tick.
     }
     if (engine.nextWake() > localNow()) {
       planWake();
@@ -337,11 +337,11 @@ public final class Supervisor extends Member {
     } else if (effect instanceof Effect.Exit) {
       kill();
     } else {
-      throw new AssertionError("no performer for " + effect);
+      throw new AssertionError("unhandled effect  " + effect);
     }
   }
 
-  /** One save at a time; of those that wait, the latest replaces the others. */
+  /** Runs one save at a time. A newer pending save replaces an older one. */
   private void save(Effect.Save order) {
     if (diskBusy) {
       waitingSave = Optional.of(order);
@@ -353,7 +353,7 @@ public final class Supervisor extends Member {
         diskLatency(),
         () -> {
           if (thisLife == life()) {
-            // What was not on disk yet is lost with the process; a process that hangs has it there.
+            // A crash loses a save in progress, but a paused process still completes it.
             boolean failed = diskFails();
             if (!failed) {
               write(order.state());
@@ -438,7 +438,7 @@ public final class Supervisor extends Member {
                   new Event.FailoversPaused(
                       from.link(), attempt, pause.primaryId(), pause.stamp(), reply == Reply.OK)));
     } else {
-      throw new AssertionError("a supervisor is never asked " + request);
+      throw new AssertionError("unexpected request to a supervisor:  " + request);
     }
   }
 }

@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Looks into two engines at once, field by field. */
+/**
+ * Compares the state of two engines by reflection, and perturbs single fields to test checkpoints.
+ */
 final class Twins {
 
-  /** Made anew from other fields, or of no consequence for what is decided. */
+  /** Fields that are derived from others or do not affect decisions. */
   private static final Set<String> LEFT_OUT =
       Set.of(
           "Directory.byAddress",
@@ -41,7 +43,7 @@ final class Twins {
 
   private Twins() {}
 
-  /** Where two engines differ. */
+  /** The paths of all fields that differ. */
   static List<String> differences(Engine one, Engine other) {
     Twins twins = new Twins();
     twins.compare("Engine", one, other);
@@ -132,7 +134,7 @@ final class Twins {
     }
   }
 
-  /** One field with another value than it had. */
+  /** A reversible change to one field. */
   static final class Change {
     private final Field field;
     private final Object owner;
@@ -167,7 +169,7 @@ final class Twins {
     }
   }
 
-  /** One change for each field with a simple value that an engine's parts have. */
+  /** One change for each mutable field of a simple type in the engine's object graph. */
   static List<Change> changes(Engine engine) {
     Twins walk = new Twins();
     walk.compare("Engine", engine, engine);

@@ -1,6 +1,9 @@
 package io.sentinelha.core.sim;
 
-/** A rule was broken: which one, in which world, when and how. */
+/**
+ * Thrown when a simulation run violates an invariant. The message has the seed and the virtual
+ * time.
+ */
 public final class Violation extends AssertionError {
 
   private static final long serialVersionUID = 1;
@@ -12,7 +15,7 @@ public final class Violation extends AssertionError {
     this.rule = rule;
   }
 
-  /** The rule in a few words. */
+  /** The name of the invariant. */
   public String rule() {
     return rule;
   }

@@ -15,12 +15,12 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
- * One group of supervisors with all data nodes and clients, and what happens to it. Everything
- * follows from the seed: the same seed gives the same history.
+ * One deterministic simulation run: the supervisors, data servers and clients, with their network
+ * and virtual clock. The same seed always produces the same history.
  */
 public final class World {
 
-  /** The name of the first primary. */
+  /** The name of the first monitored master. */
   public static final String PRIMARY = "p";
 
   public final long seed;
@@ -32,7 +32,7 @@ public final class World {
   public final Journal journal = new Journal(scheduler);
   public final Network network;
 
-  /** Stands for every address at which nobody is. */
+  /** The target of connections to unused addresses. */
   final Host nowhere;
 
   private final SplittableRandom random;
@@ -57,7 +57,6 @@ public final class World {
     add(nowhere);
   }
 
-  /** The host that is not there. */
   private static final class Nowhere extends Host {
     Nowhere(World world) {
       super(world, "nowhere", new Endpoint("0.0.0.0", 0));
@@ -70,7 +69,9 @@ public final class World {
     public void restart() {}
   }
 
-  /** A group with one primary, at 10.0.0.1, and replicas behind it; nobody knows anybody yet. */
+  /**
+   * Creates a master at 10.0.0.1, its replicas, and supervisors that have not discovered them yet.
+   */
   static World of(long seed, int supervisors, int replicas, PrimarySettings settings) {
     World world = new World(seed);
     world.addGroup(PRIMARY, replicas);
@@ -80,14 +81,14 @@ public final class World {
     return world;
   }
 
-  // Building.
+  // Setup.
 
   /** The index of the host that is added next. */
   int nextIndex() {
     return hosts.size();
   }
 
-  /** Called by every host about itself, before it does anything. */
+  /** Registers a host. Every host's constructor calls this first. */
   public void add(Host host) {
     hosts.add(host);
     byAddress.put(host.address, host);
@@ -100,7 +101,7 @@ public final class World {
     }
   }
 
-  /** Adds a primary with its replicas. */
+  /** Adds a master and its replicas. */
   public void addGroup(String group, int replicas) {
     int number = groups.size();
     groups.add(group);
@@ -117,7 +118,7 @@ public final class World {
     return new Endpoint("10.0.1." + (members.size() + 1), 26379);
   }
 
-  /** Adds a supervisor that knows nothing but where the primaries are. */
+  /** Adds a supervisor that knows only the masters' addresses. */
   public Supervisor addSupervisor(PrimarySettings settings) {
     List<DurableState.Primary> primaries = new ArrayList<>();
     for (String group : groups) {
@@ -134,7 +135,7 @@ public final class World {
     return addSupervisor(newId(), primaries);
   }
 
-  /** Adds a supervisor that finds this on its disk. */
+  /** Adds a supervisor with this saved state. */
   public Supervisor addSupervisor(String runId, List<DurableState.Primary> primaries) {
     DurableState state =
         new DurableState(runId, Epoch.ZERO, DurableState.Identity.DEFAULT, primaries);
@@ -142,12 +143,12 @@ public final class World {
     return new Supervisor(this, name, nextMemberAddress(), state, random.split());
   }
 
-  /** Lets a supervisor begin within the next moments. */
+  /** Starts a supervisor within the next 50 ms. */
   public void begin(Member member) {
     scheduler.in(random.nextInt(50), member::begin);
   }
 
-  /** Adds a client of one primary. */
+  /** Adds a client of one master. */
   public Client addClient(String group, boolean writes, long pauseMillis) {
     Endpoint address = new Endpoint("10.0.2." + (clients.size() + 1), 1);
     String name = (writes ? "writer" : "reader") + (clients.size() + 1);
@@ -162,14 +163,14 @@ public final class World {
     return observers;
   }
 
-  // What the world is like.
+  // Parameters.
 
-  /** A save takes from one millisecond to this many. */
+  /** Sets the maximum latency of a save. The minimum is 1 ms. */
   public void diskUpTo(int millis) {
     diskSpread = millis;
   }
 
-  /** How replicas are synchronised. */
+  /** Sets the replication timeout, the spread of full sync durations and the backlog size. */
   public void replicate(long timeoutMillis, int syncUpToMillis, long backlogEntries) {
     replicationTimeout = timeoutMillis;
     syncSpread = syncUpToMillis;
@@ -192,12 +193,12 @@ public final class World {
     return backlog;
   }
 
-  /** A new source of chance that depends on the seed alone. */
+  /** A new random generator derived from the seed. */
   public SplittableRandom chance() {
     return random.split();
   }
 
-  // Who is there.
+  // Hosts.
 
   public Optional<Host> host(Endpoint address) {
     return Optional.ofNullable(byAddress.get(address));
@@ -217,7 +218,7 @@ public final class World {
     return servers.stream().filter(s -> s.group.equals(group)).toList();
   }
 
-  /** The names of the primaries. */
+  /** The names of the monitored masters. */
   public List<String> groups() {
     return groups;
   }
@@ -268,7 +269,7 @@ public final class World {
     return lastWrite;
   }
 
-  // What is heard.
+  // Events.
 
   void announced(Member by, Notice notice) {
     if (notice.event().equals("+switch-master")) {
@@ -283,7 +284,7 @@ public final class World {
 
   // Running.
 
-  /** Cuts one host off from everybody. */
+  /** Partitions one host from all others. */
   public void isolate(Host host) {
     everybody().stream().filter(h -> h != host).forEach(h -> network.cut(host, h));
   }
@@ -303,7 +304,7 @@ public final class World {
     }
   }
 
-  /** Everybody knows everybody. */
+  /** Whether every running supervisor has discovered all peers and replicas. */
   public boolean isAcquainted() {
     for (Member member : members) {
       for (String group : groups) {
@@ -318,7 +319,7 @@ public final class World {
     return true;
   }
 
-  /** Every running supervisor names this primary, and no failover is going on. */
+  /** Whether every running supervisor reports this master and has no failover in progress. */
   boolean allName(DataServer server) {
     return members.stream()
         .filter(Host::isRunning)

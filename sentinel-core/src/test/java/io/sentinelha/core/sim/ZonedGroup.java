@@ -90,7 +90,7 @@ final class ZonedGroup {
     world.run(11_000);
   }
 
-  /** From fresh reports, as SENTINEL WHATIF makes it. */
+  /** Refreshes INFO and forecasts the loss of a zone, as SENTINEL WHATIF does. */
   Forecast forecast(Supervisor by, String lostZone) {
     by.feed(new Event.Refresh(PRIMARY, 0));
     world.run(100);

@@ -1,10 +1,12 @@
 /**
- * A whole group in one thread under a virtual clock: real engines, model data nodes and clients, a
- * network that delays, stalls, breaks and partitions, disks that take time and fail, clocks that
- * are wrong. One seed decides everything.
+ * Deterministic simulation of a whole deployment on one thread with a virtual clock. It runs the
+ * production engine against models of data servers, clients, an unreliable network, slow or failing
+ * disks, and skewed clocks. One seed determines the whole run.
  *
- * <p>{@link io.sentinelha.core.sim.World} is what others build on: {@code fault} draws what befalls
- * it, {@code check} watches it, {@code run} runs many, {@code mutation} proves that the net holds.
+ * <p>{@link io.sentinelha.core.sim.World} holds one run. {@code fault} injects faults, {@code
+ * check} verifies invariants, {@code run} executes many seeds, and {@code mutation} shows that the
+ * checks detect real bugs. {@code script} runs scenario files, {@code redis} models Redis Sentinel,
+ * and {@code cluster} simulates the membership protocol.
  */
 @NullMarked
 package io.sentinelha.core.sim;

@@ -12,13 +12,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Whether a primary that is called objectively down was found down by as many as the quorum asks
- * for, told from what each supervisor said of its own finding. Binds supervisors of this product
- * only; the findings of others count.
+ * Checks that a master is marked ODOWN only if a quorum of supervisors has published SDOWN for it.
+ * Only this product's supervisors are checked, but Redis Sentinel's SDOWN events count.
  */
 public final class Agreement implements Observer {
 
-  /** A peer's word counts for five ask periods from when it is heard. */
+  /** A peer's reply is valid for five ask periods after it arrives. */
   private static final long WORD_VALID_MILLIS = 5_000;
 
   /** A stalled message, its retransmission, latency, and clocks that run up to 5 % too slow. */
@@ -31,14 +30,16 @@ public final class Agreement implements Observer {
   private final World world;
   private final int quorum;
 
-  /** For how long after a finding has ended somebody may still believe in it. */
+  /** How long after an SDOWN has ended a peer may still count it. */
   private final long windowMillis;
 
-  /** Until when each found a primary down. */
+  /** The end time of each supervisor's SDOWN state for a master. */
   private final Map<Finding, Long> downUntil = new HashMap<>();
 
   /**
-   * @param longestHoldMillis how long a single fault may hold back what was said
+   * Creates the checker.
+   *
+   * @param longestHoldMillis the longest time that one fault can delay a message
    */
   public Agreement(World world, int quorum, long longestHoldMillis) {
     this.world = world;
@@ -73,7 +74,7 @@ public final class Agreement implements Observer {
     return new Finding(who.index, Words.group(notice), Words.node(notice));
   }
 
-  /** Whoever moves on or starts anew finds nothing of the former primary any more. */
+  /** A master switch or a restart clears a supervisor's SDOWN state. */
   private void ends(Member who, String group) {
     long now = world.scheduler.now();
     downUntil.replaceAll(
@@ -97,7 +98,13 @@ public final class Agreement implements Observer {
       throw new Violation(
           world,
           "what is objectively down was found down by the quorum",
-          who + " says so of " + claim.primary + ", found down by " + agreeing + " of " + quorum);
+          who
+              + " marks "
+              + claim.primary
+              + " ODOWN with SDOWN reports from "
+              + agreeing
+              + " of "
+              + quorum);
     }
   }
 }

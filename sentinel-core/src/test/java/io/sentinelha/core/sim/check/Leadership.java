@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Who may lead and what a leader may do: one leader for each epoch, chosen by majority and quorum,
- * while the primary is objectively down; one promotion for each epoch; and no configuration that
- * names anything but a promoted node.
+ * Checks election safety. Each epoch has at most one leader and one promotion. A leader needs a
+ * majority and the quorum, and the master must be ODOWN unless the failover is planned. A new
+ * configuration may name only the node promoted in its epoch.
  */
 public final class Leadership implements Observer {
 
@@ -29,9 +29,9 @@ public final class Leadership implements Observer {
 
   private record Candidacy(int member, String group, long epoch) {}
 
-  /** An order to become a primary, to a node that may have been one already. */
+  /** A promotion command. It is {@code needless} if the node was already a master. */
   private record Order(Member leader, DataServer node, long at, boolean needless) {
-    /** Whether the node took it: others may make it a replica again right after. */
+    /** Whether the node executed it, even if it was demoted again right afterwards. */
     boolean isObeyed() {
       return needless || node.promotedAt() >= at;
     }
@@ -43,12 +43,12 @@ public final class Leadership implements Observer {
   private final Map<Term, Member> leaders = new HashMap<>();
   private final Map<Term, Order> orders = new HashMap<>();
 
-  /** A leader may vote for another while it waits, so its order is not found by its last vote. */
+  /** Tracked separately, because a waiting leader may vote again and so change its leader epoch. */
   private final Map<Subject, Order> lastOrders = new HashMap<>();
 
   private final Set<Subject> objectivelyDown = new HashSet<>();
 
-  /** Where an operator has ordered a switchover, for which the primary need not be down. */
+  /** Planned failovers, for which the master need not be down. */
   private final Set<Subject> ordered = new HashSet<>();
 
   private final Map<Subject, Endpoint> addresses = new HashMap<>();
@@ -63,12 +63,12 @@ public final class Leadership implements Observer {
     this.quorum = quorum;
   }
 
-  /** How many epochs saw an order to promote. */
+  /** The number of epochs with a promotion. */
   public int promotions() {
     return orders.size();
   }
 
-  /** How many candidacies and changes of address were announced so far. */
+  /** The number of failover attempts and master switches so far. */
   public int commotion() {
     return attempts + switches;
   }
@@ -101,7 +101,7 @@ public final class Leadership implements Observer {
     return new Subject(who.index, Words.group(notice));
   }
 
-  /** A vote does not tell for which group: a candidate's own vote follows its candidacy. */
+  /** The vote event names no master, so a self-vote is matched with the preceding candidacy. */
   private void votedFor(Member who, String details) {
     String[] words = details.split(" ");
     String group = lastCandidacy.remove(who.index);
@@ -109,7 +109,7 @@ public final class Leadership implements Observer {
       require(
           stood.add(new Candidacy(who.index, group, Long.parseLong(words[1]))),
           "each candidacy has an epoch of its own",
-          () -> who + " stands for " + group + " once more in epoch " + words[1]);
+          () -> who + " starts a second election for " + group + " in epoch " + words[1]);
     }
   }
 
@@ -158,7 +158,7 @@ public final class Leadership implements Observer {
         () -> who + " promotes " + node + " in epoch " + epoch + " after " + earlier);
   }
 
-  /** An elected leader leaves the primary where it is, as if it had promoted it. */
+  /** A leader confirms the current master, which counts as the epoch's promotion. */
   private void affirmed(Member who, String group) {
     long epoch = who.promises(group).leaderEpoch();
     requireMandate(who, group, epoch);

@@ -20,26 +20,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The account of every write: who took it, whether the client heard so, whether it is still there
- * at the end, and if not, why.
+ * Tracks every write: which server accepted it, whether it was acknowledged, and whether it
+ * survives the run. Each lost write is attributed to a cause.
  */
 public final class Ledger implements Observer {
 
-  /** Why an acknowledged write is gone. */
+  /** The reason why an acknowledged write was lost. */
   public enum Cause {
-    /** The primary died, or was taken for dead, before a replica that was promoted had it. */
+    /** The master failed, or was marked down, before the promoted replica received the write. */
     ASYNCHRONOUS,
-    /** A primary took it after another had been promoted in its place. */
+    /** A former master accepted the write after its successor had been promoted. */
     SPLIT_BRAIN,
-    /** A primary came back without its data before anybody had replaced it. */
+    /** The master restarted without its data before it was failed over. */
     EMPTY_START,
-    /** A primary came back with an old file before anybody had replaced it. */
+    /** The master restarted from a stale file before it was failed over. */
     OLD_FILE,
-    /** None of these: an error of the simulation, or a way to lose data nobody thought of. */
+    /** None of these: a bug in the simulation, or an unknown way to lose data. */
     UNEXPLAINED
   }
 
-  /** A promotion and what the promoted node held then; a stray one replaces nobody. */
+  /** A promotion and the writes that the node held then. A {@code stray} one was made by hand. */
   private record Turn(DataServer node, long at, boolean stray, BitSet held) {
     boolean has(int write) {
       return held.get(write);
@@ -93,7 +93,7 @@ public final class Ledger implements Observer {
     turns.add(new Turn(node, world.scheduler.now(), stray, writesOf(node.data())));
   }
 
-  /** A former primary may become the primary as it is, without an order that reaches it. */
+  /** A new configuration can make a former master the master again without any role change. */
   @Override
   public void saved(Member who, DurableState before, DurableState after) {
     for (DurableState.Primary p : after.primaries()) {
@@ -109,7 +109,7 @@ public final class Ledger implements Observer {
     losses.add(new Loss(node, node.isPrimary(), world.scheduler.now(), why, writesOf(before)));
   }
 
-  /** G1 at the moment at which it matters: a new master has every acknowledged write. */
+  /** Checks the lossless guarantee at each new term: the master has every acknowledged write. */
   @Override
   public void leads(DataServer node, Term term) {
     if (!term.isAfter(latestTerms.getOrDefault(node.group, Term.NONE))) {
@@ -137,10 +137,10 @@ public final class Ledger implements Observer {
     return acknowledged;
   }
 
-  /** An acknowledged write that is gone. */
+  /** An acknowledged write that was lost. */
   public record Lost(int write, DataServer takenBy, long at, Cause cause) {}
 
-  /** Compares everything that was acknowledged with what the last primaries hold. */
+  /** Returns the acknowledged writes that the final masters lack. */
   public List<Lost> close() {
     List<Lost> lost = new ArrayList<>();
     for (String group : world.groups()) {
@@ -180,7 +180,7 @@ public final class Ledger implements Observer {
         .orElse(Cause.UNEXPLAINED);
   }
 
-  /** Whether the taker had been replaced by this turn when it took a write. */
+  /** Whether this promotion was still the group's current one at the given time. */
   private boolean isStillIn(Turn turn, long at) {
     return turns.stream()
         .filter(t -> t.node.group.equals(turn.node.group))

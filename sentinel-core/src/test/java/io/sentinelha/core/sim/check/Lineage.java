@@ -17,9 +17,9 @@ import io.sentinelha.core.sim.World;
 import java.util.Optional;
 
 /**
- * Whose data may become everybody's. Judged by what the nodes reported to the leader, kept apart
- * from what the engine remembers of it. Binds supervisors of this product only: Redis Sentinel does
- * not look at lineage.
+ * Checks that a replica with unrelated or unsynchronized data is not promoted ahead of an eligible
+ * one. It uses the INFO replies that the leader received, independently of the engine's state.
+ * Redis Sentinel ignores replication history and is not checked.
  */
 public final class Lineage implements Observer {
 
@@ -41,10 +41,10 @@ public final class Lineage implements Observer {
   private void selected(Supervisor leader, String group, DataServer chosen) {
     PrimaryView primary = leader.primary(group);
     if (primary.settings().isLossless()) {
-      return; // Ranks decide there, and Ledger checks the new master's actual data, not its IDs.
+      return; // Lossless selection uses ranks; the write ledger checks the actual data.
     }
     if (world.server(primary.node().address()).filter(DataServer::lacksData).isPresent()) {
-      return; // What it says of itself is not what its replicas are compared with.
+      return; // Replicas are not compared with a master that has lost its data.
     }
     Optional<History> lost = history(leader, primary.node().address());
     NodeInfo report = leader.reportOf(chosen).orElseThrow();
@@ -56,7 +56,7 @@ public final class Lineage implements Observer {
             .server(primary.node().address())
             .flatMap(node -> report.history().filter(node::hasForgotten))
             .isPresent()) {
-      return; // It differs only from what the primary came back with.
+      return; // It differs only from the data that the master restarted with.
     }
     if (neverSynced && foreign && !sharesNewStream(leader, primary, lost, report)) {
       throw new Violation(
@@ -68,10 +68,10 @@ public final class Lineage implements Observer {
       return;
     }
     if (followsOn(primary, lost, report)) {
-      return; // The primary began a new stream that it has not reported here, and this one has it.
+      return; // The replica has the master's new replication ID, which the leader has not seen.
     }
     if (report.keepsMore()) {
-      return; // The primary came back without some of its data, and this replica still has them.
+      return; // The master restarted without some data that this replica still has.
     }
     for (NodeView other : primary.replicas()) {
       if (!other.address().equals(chosen.address)
@@ -89,7 +89,7 @@ public final class Lineage implements Observer {
                 + words(report, kinship)
                 + ") although "
                 + other.address()
-                + " is fit ("
+                + " is eligible ("
                 + words(leader, other.address(), lost)
                 + ")");
       }
@@ -106,7 +106,7 @@ public final class Lineage implements Observer {
     return lost.flatMap(l -> node.history().filter(h -> h.previousId().equals(l.id()))).isPresent();
   }
 
-  /** Whether the chosen one is linked, maybe through another, and has all that this one has. */
+  /** Whether the chosen replica is linked, perhaps indirectly, and has all the other one's data. */
   private boolean goesOnFrom(NodeInfo chosen, Supervisor leader, Endpoint address) {
     return chosen.role().equals(Optional.of(Role.REPLICA))
         && chosen.linkDownSeconds() == 0
@@ -115,7 +115,7 @@ public final class Lineage implements Observer {
             .equals(Optional.of(Kinship.PRIOR));
   }
 
-  /** Whether its stream is the one with which another replica went on to follow the primary. */
+  /** Whether it shares its replication ID with a replica that continues the master's history. */
   private boolean sharesNewStream(
       Supervisor leader, PrimaryView primary, Optional<History> lost, NodeInfo chosen) {
     return primary.replicas().stream()
@@ -126,9 +126,10 @@ public final class Lineage implements Observer {
   }
 
   /**
-   * Whether the chosen one surely has more: of the same stream, or of another one while this one
-   * stopped before the lost primary began, or was restarted and may not have again what the chosen
-   * one has kept all the time.
+   * Whether the other replica certainly has less data than the chosen one. Its offset must be
+   * lower, and the offsets must be comparable: it has the same replication ID, its history precedes
+   * the failed master's, it has restarted, or it is a master and the failed master's history is
+   * unknown.
    */
   private boolean hasLess(
       Supervisor leader, Endpoint address, NodeInfo chosen, Optional<History> lost) {
@@ -156,7 +157,7 @@ public final class Lineage implements Observer {
         + report.history()
         + ", "
         + report.linkDownSeconds()
-        + " s without its primary";
+        + " s without a link to its master";
   }
 
   private Optional<History> history(Supervisor leader, Endpoint address) {
@@ -167,7 +168,7 @@ public final class Lineage implements Observer {
     return lost.flatMap(l -> report.history().map(l::kinshipOf));
   }
 
-  /** Well within what the rules of selection ask for, so that nothing is a matter of moments. */
+  /** Whether the replica is eligible by a safe margin, so that timing cannot affect the verdict. */
   static boolean isUsable(Supervisor leader, PrimaryView primary, NodeView node) {
     long now = leader.localNow();
     return !node.isDown()
@@ -180,7 +181,10 @@ public final class Lineage implements Observer {
         && !primary.eligibilityOf(node).inFullSync();
   }
 
-  /** Synchronised, and of the lost primary's stream, or at least akin where the chosen is not. */
+  /**
+   * Whether the other replica is synchronized and has the failed master's history, or an earlier
+   * part of it while the chosen replica's data is unrelated.
+   */
   private boolean isBetter(
       Supervisor leader, Endpoint address, Optional<History> lost, boolean chosenIsForeign) {
     Optional<NodeInfo> report = world.server(address).flatMap(leader::reportOf);

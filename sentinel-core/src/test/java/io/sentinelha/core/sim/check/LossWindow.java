@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * No node is told to discard data for a node that has less of the same history, except within the
- * stated loss window. The window follows from what the leader knew when it selected the new master;
- * what is discarded is read from the nodes' actual data. docs/testing.md lists the windows.
+ * Checks that no node is told to discard data for a node with less of the same history, except
+ * within the documented loss window. The window follows from what the leader knew when it selected
+ * the new master; the discarded writes are read from the nodes' actual data.
  */
 public final class LossWindow implements Observer {
 
@@ -61,7 +61,7 @@ public final class LossWindow implements Observer {
     }
     PrimaryView group = leader.primary(Words.group(notice));
     if (group.settings().isLossless()) {
-      return; // Ledger allows no loss at all there.
+      return; // The write ledger allows no loss at all there.
     }
     DataServer chosen = world.server(Words.node(notice)).orElseThrow();
     Selection selection = new Selection(leader, group, chosen);
@@ -112,7 +112,7 @@ public final class LossWindow implements Observer {
     return writes;
   }
 
-  /** A leader's choice, at the moment at which it is made. */
+  /** A leader's choice of replica, evaluated when it is made. */
   private final class Selection {
     private final Supervisor leader;
     private final PrimaryView group;
@@ -130,13 +130,13 @@ public final class LossWindow implements Observer {
       this.report = leader.reportOf(chosen).orElseThrow();
     }
 
-    /** From when on the writes that only the other node has may be lost. */
+    /** The earliest time from which writes held only by the other node may be lost. */
     long windowStart(DataServer other) {
       if (isWronglyEmpty() || (other == master && isAheadOfItsFullSync())) {
         return Long.MAX_VALUE;
       }
       if (!isLinkedReplica(chosen) || !hasMastersStream(other) || leader.wasClockSetBack()) {
-        return Long.MIN_VALUE; // Other histories, and restarts from old files: see Lineage.
+        return Long.MIN_VALUE; // Other histories and stale restarts have their own checker.
       }
       long lastContact =
           world.scheduler.now()
@@ -144,7 +144,7 @@ public final class LossWindow implements Observer {
               - age(view(chosen).infoAt())
               - SLACK_MILLIS;
       long start = Long.MIN_VALUE;
-      // Otherwise the time since its link broke says nothing of the age of its data.
+      // After a pause or a role change, the link's downtime does not bound the age of its data.
       if (!chosen.wasPaused() && !chosen.wasReconfigured()) {
         start =
             Math.min(lastContact, lastContactWithReplicas())
@@ -205,7 +205,7 @@ public final class LossWindow implements Observer {
               .isPresent();
     }
 
-    /** Both by its last INFO and in fact. */
+    /** Whether the node has the master's replication ID, both in its last INFO and in fact. */
     private boolean hasMastersStream(DataServer node) {
       Optional<String> actual = Optional.of(node.data().stream());
       return reportedStream(master).equals(actual) && reportedStream(node).equals(actual);

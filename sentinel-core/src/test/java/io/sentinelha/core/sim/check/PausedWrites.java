@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Whether writes go on when a switchover is given up. A pause ends by itself, so one that is
- * forgotten loses nothing and no other rule sees it; but clients wait for seconds.
+ * Checks that an aborted switchover unpauses writes. A forgotten pause expires and loses no data,
+ * so no other checker would notice it, but it blocks clients for seconds.
  */
 public final class PausedWrites implements Observer {
 
@@ -21,7 +21,7 @@ public final class PausedWrites implements Observer {
 
   private final World world;
 
-  /** Over which connection each has had writes pause since it began its last switchover. */
+  /** The connection on which each leader has paused writes during its current switchover. */
   private final Map<Leader, Connection> pauses = new HashMap<>();
 
   public PausedWrites(World world) {
@@ -45,7 +45,7 @@ public final class PausedWrites implements Observer {
       return;
     }
     Connection over = pauses.remove(new Leader(who.index, Words.group(notice)));
-    // A server has one pause for all, so a leader that gives way leaves it to the other.
+    // A server has a single pause, so a leader that yields leaves it to the other candidate.
     boolean givesWay = notice.details().contains("gave way to another candidate");
     if (isGivenUp
         && !givesWay

@@ -16,17 +16,17 @@ import io.sentinelha.core.sim.World;
 import java.util.Optional;
 
 /**
- * Which replica is promoted among those whose data is equally certain: what the operator prefers,
- * then who holds more. Judged, like the data itself, by what the nodes reported to the leader.
+ * Checks the choice among replicas with the same history: the lower priority value wins, then the
+ * higher offset. It uses the INFO replies that the leader received.
  *
  * @see Lineage
  */
 public final class Preference implements Observer {
 
-  /** The engine adds to this for how long the primary was down. */
+  /** The limit on link downtime, in down-after periods. The engine adds the master's downtime. */
   private static final long PATIENCES_WITHOUT_LINK = 10;
 
-  /** Two replicas of which these are the same are alike in what goes before priority. */
+  /** The criteria that rank above priority. Only replicas that are equal in them are compared. */
   private record Data(Optional<Kinship> kinship, Optional<String> stream, boolean neverSynced) {}
 
   private record Report(Data data, int priority, long offset) {}
@@ -52,7 +52,7 @@ public final class Preference implements Observer {
       throw new Violation(
           world, "a replica of priority 0 is not promoted", leader + " chose " + chosen);
     }
-    boolean isAnotherMatter = // Who has most goes first, by what he said when he was cut off.
+    boolean isAnotherMatter = // In these cases the most complete data wins.
         primary.settings().isLossless()
             || world.server(primary.node().address()).filter(DataServer::lacksData).isPresent();
     if (isAnotherMatter) {
@@ -65,7 +65,7 @@ public final class Preference implements Observer {
             .filter(node -> isLinkedLately(leader, primary, node))
             .flatMap(node -> report(leader, primary, node))
             .filter(r -> r.data.equals(chosenReport.data))
-            // LossWindow checks by how much a priority may outweigh an offset.
+            // The loss window checker limits how far priority may outweigh an offset.
             .filter(
                 r -> r.offset >= chosenReport.offset || !primary.eligibilityOf(other).isLagging())
             // A planned failover does not give up writes for a priority.
@@ -76,13 +76,14 @@ public final class Preference implements Observer {
     }
   }
 
-  /** One that was restarted and has less than another is not promoted while it catches up. */
+  /** A restarted replica that is behind another is not promoted while it catches up. */
   private boolean mayCatchUp(NodeView node) {
     return world.server(node.address()).filter(DataServer::wasRestarted).isPresent();
   }
 
   private void compare(String choice, Report chosen, NodeView other, Report report) {
-    String how = choice + ": " + chosen + ", although " + other.address() + " is fit: " + report;
+    String how =
+        choice + ": " + chosen + ", although " + other.address() + " is eligible: " + report;
     if (report.priority > 0 && report.priority < chosen.priority) {
       throw new Violation(world, "among equal data the smaller priority is promoted", how);
     }
@@ -96,9 +97,7 @@ public final class Preference implements Observer {
     return leader.reportOf(node).filter(r -> 1_000 * r.linkDownSeconds() <= longest).isPresent();
   }
 
-  /**
-   * What a node last said of itself as a replica; empty when it says nothing that can be judged.
-   */
+  /** The node's last INFO as a replica; empty if there is none or it reported another role. */
   private Optional<Report> report(Supervisor leader, PrimaryView primary, DataServer node) {
     return leader
         .reportOf(node)

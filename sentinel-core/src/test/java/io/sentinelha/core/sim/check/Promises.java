@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What supervisors promise: votes and epochs. No vote is given twice, nothing is said before it is
- * on disk, and nothing on disk ever falls.
+ * Checks the durability of votes and epochs: a supervisor votes once per epoch, persists state
+ * before it announces it, and never lowers a persisted epoch.
  */
 public final class Promises implements Observer {
 
@@ -48,7 +48,7 @@ public final class Promises implements Observer {
     }
   }
 
-  /** How many supervisors were heard to vote for a candidate. */
+  /** The number of supervisors seen voting for a candidate. */
   int votesFor(Member candidate, String group, long epoch) {
     return Long.bitCount(voters.getOrDefault(new Candidate(candidate.runId(), group, epoch), 0L));
   }
@@ -69,7 +69,8 @@ public final class Promises implements Observer {
     require(
         question.epoch() <= kept.currentEpoch(),
         "an epoch is on disk before it is spoken",
-        () -> who + " asks in epoch " + question.epoch() + ", saved is " + kept.currentEpoch());
+        () ->
+            who + " asks in epoch " + question.epoch() + ", but has saved  " + kept.currentEpoch());
     question.candidate().ifPresent(id -> votes(who, node, id, question.epoch()));
   }
 
@@ -84,7 +85,7 @@ public final class Promises implements Observer {
     require(
         epoch <= kept.leaderEpoch() && epoch <= kept.currentEpoch(),
         "a vote is on disk before it is spoken",
-        () -> who + " speaks of its vote in epoch " + epoch + ", saved is " + kept);
+        () -> who + " announces its vote in epoch " + epoch + ", but has saved  " + kept);
     voters.merge(new Candidate(candidate, group, epoch), 1L << who.index, (a, b) -> a | b);
   }
 
@@ -98,20 +99,20 @@ public final class Promises implements Observer {
     require(
         said.currentEpoch() <= kept.currentEpoch() && said.configEpoch() <= kept.configEpoch(),
         "an epoch is on disk before it is spoken",
-        () -> who + " says " + hello.payload() + ", saved is " + kept);
+        () -> who + " sends hello " + hello.payload() + ", but has saved  " + kept);
     require(
         said.configEpoch() < kept.configEpoch() || said.primary().equals(kept.address()),
         "an address is on disk before it is spoken",
-        () -> who + " says " + hello.payload() + ", saved is " + kept);
+        () -> who + " sends hello " + hello.payload() + ", but has saved  " + kept);
   }
 
-  /** Whoever made a configuration has it on disk; who merely follows may repeat it at once. */
+  /** The leader must save a new address first. Followers may repeat it before they save it. */
   @Override
   public void directed(Member who, String group, Endpoint to) {
     require(
         addressesOnDisk.contains(new Address(group, to)),
         "clients are sent only where a disk says",
-        () -> who + " sends a client to " + to + ", which is on no disk");
+        () -> who + " sends a client to " + to + ", which no supervisor has saved");
   }
 
   @Override
@@ -135,7 +136,7 @@ public final class Promises implements Observer {
     }
   }
 
-  // A configuration moves only forwards.
+  // Configuration epochs only increase.
 
   private final Map<Subject, Long> wanted = new HashMap<>();
   private final Map<Subject, Long> updating = new HashMap<>();

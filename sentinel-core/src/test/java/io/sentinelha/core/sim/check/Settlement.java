@@ -8,8 +8,8 @@ import io.sentinelha.core.sim.World;
 import java.util.Optional;
 
 /**
- * Whether all is well: all supervisors and clients agree on one primary, every data node replicates
- * from it, and clients are served.
+ * Checks whether the system has converged: all supervisors and clients agree on one master, all
+ * other servers replicate from it, and clients are being served.
  */
 public final class Settlement {
 
@@ -21,7 +21,7 @@ public final class Settlement {
     this.world = world;
   }
 
-  /** What is not well yet; empty when all is. */
+  /** Describes what has not converged yet; empty if everything has. */
   public Optional<String> trouble() {
     for (String group : world.groups()) {
       Optional<String> trouble = trouble(group);
@@ -37,7 +37,8 @@ public final class Settlement {
     Endpoint address = world.members().get(0).addressOf(group).orElseThrow();
     for (Member member : world.members()) {
       if (!member.addressOf(group).equals(Optional.of(address))) {
-        return Optional.of(member + " names " + member.addressOf(group) + ", not " + address);
+        return Optional.of(
+            member + " reports master " + member.addressOf(group) + ", not " + address);
       }
       if (member.isFailingOver(group)) {
         return Optional.of(member + " is in a failover of " + group);
@@ -45,7 +46,7 @@ public final class Settlement {
     }
     DataServer primary = world.server(address).orElseThrow();
     if (!primary.isPrimary()) {
-      return Optional.of(primary + " is named, but is a replica");
+      return Optional.of(primary + " is reported as the master but is a replica");
     }
     for (DataServer node : world.dataOf(group)) {
       boolean follows = node.follows().equals(Optional.of(address)) && node.isLinked();

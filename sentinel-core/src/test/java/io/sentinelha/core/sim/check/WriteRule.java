@@ -4,24 +4,21 @@ import io.sentinelha.core.sim.Violation;
 import io.sentinelha.core.sim.World;
 import java.util.List;
 
-/**
- * A rule about acknowledged writes, checked when a world ends. A setting that promises more than
- * asynchronous replication does adds its stricter rule here.
- */
+/** An invariant about acknowledged writes, checked at the end of a run. */
 @FunctionalInterface
 public interface WriteRule {
 
-  /** The rules that hold in every world. */
+  /** The invariants checked in every run. */
   List<WriteRule> ALL = List.of(WriteRule::everyLossHasACause, WriteRule::whatIsPromisedIsKept);
 
   /**
-   * Checks the account.
+   * Checks the ledger.
    *
-   * @throws Violation if the rule is broken
+   * @throws Violation if the invariant does not hold
    */
   void check(World world, Ledger ledger);
 
-  /** Replicas had every write before a client heard that it was taken. */
+  /** With synchronous replication, no acknowledged write may be lost. */
   private static void whatIsPromisedIsKept(World world, Ledger ledger) {
     if (world.servers().stream().noneMatch(server -> server.guard().isSynchronous())) {
       return;

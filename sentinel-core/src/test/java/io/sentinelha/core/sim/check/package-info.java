@@ -1,4 +1,4 @@
-/** What must hold in every world, checked at every step, and the account of every write. */
+/** Invariant checkers that observe every step of a simulation run, and the ledger of all writes. */
 @NullMarked
 package io.sentinelha.core.sim.check;
 

@@ -27,8 +27,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Nodes under a virtual clock, in a network that loses and delays what it carries. They elect
- * leaders all the time; each step is held against what must never happen.
+ * One simulation run of the membership protocol, with a virtual clock, crashes, and a network that
+ * drops and delays messages. Nodes hold elections while membership changes, and invariants are
+ * checked after every step.
  */
 final class ClusterWorld {
 
@@ -36,17 +37,17 @@ final class ClusterWorld {
 
   private record Vote(String cluster, long electorate, Epoch epoch) {}
 
-  /** One supervisor: what is on its disk, and what runs. */
+  /** One supervisor: its disk and, while it runs, its process. */
   final class Node implements Surroundings {
     final Member self;
     final Rules rules;
     long born;
     Saved disk = Saved.NOTHING;
 
-    /** The highest that it knows of; never forgotten. */
+    /** The highest epoch that it has voted in. It survives crashes. */
     Epoch epoch = Epoch.ZERO;
 
-    /** Of its last vote for the master; forgotten with the master. */
+    /** The epoch of its last vote for the current master, reset when it joins another cluster. */
     Epoch voted = Epoch.ZERO;
 
     Optional<ClusterNode> process = Optional.empty();
@@ -82,14 +83,14 @@ final class ClusterWorld {
       note(this + " " + self.id() + " starts");
       process = Optional.of(new ClusterNode(self, rules, disk, this, random, now));
       disk = cluster().saved();
-      if (roster().exists() || disk.isOut()) { // It may have been killed before it did that.
+      if (roster().exists() || disk.isOut()) { // It may have crashed before applying them.
         shared.clear();
         shared.putAll(roster().shared());
       }
       tick(life);
     }
 
-    /** Unless another one has its place by now. */
+    /** Restarts it, unless it has been replaced meanwhile. */
     private void comeBack() {
       if (nodes.get(self.id()) == this) {
         start();
@@ -102,7 +103,7 @@ final class ClusterWorld {
       standing = Optional.empty();
     }
 
-    /** A new disk and a new id, with the old name. */
+    /** A replacement with the same name, an empty disk and a new ID. */
     Node reborn(String id) {
       return new Node(new Member(self.name(), id), rules, now);
     }
@@ -115,7 +116,7 @@ final class ClusterWorld {
       }
     }
 
-    /** Saves, then does what there is to do: a crash may come before each of it. */
+    /** Saves the state and then performs the outputs. It may crash before any of these steps. */
     void carryOut() {
       List<Output> outputs = cluster().drain();
       Saved saved = cluster().saved();
@@ -175,7 +176,7 @@ final class ClusterWorld {
       if (!runs() || !roster().exists()) {
         return;
       }
-      Epoch next = epoch.next(); // Whatever the others have seen meanwhile.
+      Epoch next = epoch.next(); // Regardless of the epochs that others have seen.
       Vote asked = new Vote(roster().cluster(), roster().electorate(), next);
       standing = Optional.of(asked);
       votes.clear();
@@ -215,7 +216,8 @@ final class ClusterWorld {
     }
 
     /**
-     * A redis-sentinel asks; it knows nothing of lists. Who has left watches the master no more.
+     * Handles a vote request from Redis Sentinel, which knows no member lists. A node that has left
+     * the cluster no longer monitors the master and does not vote.
      */
     boolean votesFor(PlainVoter candidate, Epoch asked) {
       boolean votes =
@@ -283,28 +285,28 @@ final class ClusterWorld {
   final Random random;
   final SortedMap<String, Node> nodes = new TreeMap<>();
 
-  /** Redis-sentinels in the group, by id. */
+  /** The Redis Sentinels in the group, by ID. */
   final SortedMap<String, PlainVoter> plain = new TreeMap<>();
 
   long now;
 
-  /** A process is killed in one of so many moments; 0 for never. */
+  /** A process crashes at one in this many crash points; 0 for never. */
   int crashes;
 
-  /** How often a process could have been killed with a difference for somebody. */
+  /** The number of crash points passed so far. */
   int moments;
 
-  /** Which of these moments is the last one of a process, which then starts again. */
+  /** The crash point at which the process is killed. It restarts after {@link #downMillis}. */
   int fatalMoment;
 
   int downMillis;
   int lossPercent;
   int elections;
 
-  /** Who was elected, by cluster and epoch. */
+  /** The elected leaders, by cluster and epoch. */
   final Map<String, String> leaders = new HashMap<>();
 
-  /** What has happened, in words. */
+  /** The transcript. */
   final List<String> lines = new ArrayList<>();
 
   private final long seed;
@@ -319,7 +321,7 @@ final class ClusterWorld {
     this.random = new Random(seed);
   }
 
-  /** A node with the id {@code a}, {@code b} and so on, called sup1, sup2. */
+  /** Adds a node. Number 1 has the ID {@code a} and the name sup1, and so on. */
   Node add(int number, Rules rules) {
     String id = Character.toString('a' + number - 1);
     Node node =
@@ -389,7 +391,7 @@ final class ClusterWorld {
         });
   }
 
-  /** Nothing gets from one side to the other, in neither direction. */
+  /** Partitions two sides from each other in both directions. */
   void cut(List<?> one, List<?> other) {
     note("cut: " + one + " | " + other);
     for (Object a : one) {
@@ -400,7 +402,7 @@ final class ClusterWorld {
     }
   }
 
-  /** Nothing gets from one to the other, but all that goes the other way. */
+  /** Drops messages in one direction only. */
   void silence(Node from, Node to) {
     note("cut: " + from + " > " + to);
     cuts.add(from + ">" + to);
@@ -431,7 +433,7 @@ final class ClusterWorld {
     return new Broken(rule, "seed " + seed + ", t=" + now + " ms: " + rule + ": " + how);
   }
 
-  /** A rule was broken. */
+  /** Thrown when an invariant is violated. */
   static final class Broken extends AssertionError {
     private static final long serialVersionUID = 1;
 

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A redis-sentinel as the members of one cluster see it: it votes for anybody, once in each epoch,
- * and counts everybody who was ever there.
+ * A Redis Sentinel as a voter alongside cluster members. It votes for any candidate, once per
+ * epoch, and counts every supervisor that it has ever seen toward the majority.
  *
  * @see "Redis: sentinelVoteLeader, sentinelGetLeader"
  */
@@ -30,14 +30,14 @@ final class PlainVoter {
     this.cluster = cluster;
   }
 
-  /** Members say hello through the master. */
+  /** Learns of a member from its hello message. */
   void hears(Node member) {
     if (member.roster().cluster().equals(cluster)) {
       known.add(member.self.id());
     }
   }
 
-  /** SENTINEL RESET: it counts those who say hello afterwards. */
+  /** SENTINEL RESET: forgets all supervisors until they send hello messages again. */
   void reset() {
     known.clear();
   }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Members come, go, crash, lose their disks and are cut off, all by chance. */
+/**
+ * A randomized run of the membership protocol, with joins, leaves, crashes, lost disks and
+ * partitions.
+ */
 public final class RandomCluster {
 
   private static final int BEGIN_MILLIS = 20_000;
@@ -33,7 +36,7 @@ public final class RandomCluster {
     random = world.random;
   }
 
-  /** Lives through one world. */
+  /** Runs one seed. */
   public static Outcome live(long seed) {
     RandomCluster cluster = new RandomCluster(seed);
     Optional<String> rule = Optional.empty();
@@ -91,7 +94,7 @@ public final class RandomCluster {
     long end = world.now + FAULTS_MILLIS;
     campaign(end);
     while (world.now < end) {
-      for (int i = random.nextInt(3); i >= 0; i--) { // Changes at once are the hard ones.
+      for (int i = random.nextInt(3); i >= 0; i--) { // Concurrent changes are the hard case.
         disturb();
       }
       world.run(random.nextInt(3_000));
@@ -99,7 +102,7 @@ public final class RandomCluster {
     calm();
   }
 
-  /** Somebody wants to lead all the time, most of all while the voters change. */
+  /** Starts elections continually, so that they overlap with membership changes. */
   private void campaign(long end) {
     if (world.now < end) {
       any().stand();
@@ -159,7 +162,7 @@ public final class RandomCluster {
     }
   }
 
-  /** Each wants something else at the same time. */
+  /** Proposes a change to the shared configuration that conflicts with other nodes' proposals. */
   private void share(Node node) {
     String text = node + " " + world.now;
     node.cluster()
@@ -174,7 +177,7 @@ public final class RandomCluster {
     search(again);
   }
 
-  /** When the faults are over, those who are in one cluster know the same about it. */
+  /** Ends the faults and checks that the members of each cluster converge on one roster. */
   private void calm() {
     world.crashes = 0;
     world.lossPercent = 0;
@@ -192,8 +195,8 @@ public final class RandomCluster {
   }
 
   /**
-   * But for the floor: two attempts at one change may have met different votes, none of which can
-   * have elected anybody.
+   * Ignores the epoch floor: two attempts at one change may have seen different votes, none of
+   * which can have elected a leader.
    */
   private static boolean isSame(Roster one, Roster other) {
     return one.version() == other.version()

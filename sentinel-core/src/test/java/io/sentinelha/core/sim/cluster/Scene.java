@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A world without chance faults, and the commands that an operator would give in it. */
+/**
+ * A fixture for scripted membership tests: a simulation without random faults, and operator
+ * commands.
+ */
 final class Scene {
 
   static final Rules MANUAL = new Rules(false, 1, 1_000, 2_000, 0, 3);
@@ -26,7 +29,7 @@ final class Scene {
     world = new ClusterWorld(seed);
   }
 
-  /** Each is alone, with a master of its own. */
+  /** Starts standalone nodes, each with its own master. */
   List<Node> start(int count, Rules rules) {
     List<Node> nodes = new ArrayList<>();
     for (int i = 1; i <= count; i++) {
@@ -38,7 +41,7 @@ final class Scene {
     return nodes;
   }
 
-  /** All in one cluster, joined one after another. */
+  /** Starts nodes and joins them into one cluster, one at a time. */
   List<Node> joined(int count, Rules rules) {
     List<Node> nodes = start(count, rules);
     for (int i = 1; i < count; i++) {
@@ -53,13 +56,13 @@ final class Scene {
     return outcome(who);
   }
 
-  /** Has all members agree on a text, as a command that changes a master does. */
+  /** Proposes a shared configuration entry, as a command that changes a master does. */
   String share(Node by, String key, String text) {
     by.cluster().share(world.now, 1, new TreeMap<>(Map.of(key, Optional.of(text))));
     return outcome(by);
   }
 
-  /** Each of them wants to lead again and again, for so long. */
+  /** Has random candidates start elections for the given time. */
   void elect(List<Node> candidates, long millis) {
     long end = world.now + millis;
     while (world.now < end) {
@@ -78,7 +81,7 @@ final class Scene {
     return outcome(by);
   }
 
-  /** How the command ends that a node was just given. */
+  /** Runs for 6 s and returns the reply to the node's last command. */
   String outcome(Node who) {
     who.answers.clear();
     who.carryOut();
@@ -86,7 +89,7 @@ final class Scene {
     return who.answers.getOrDefault(1L, "nothing");
   }
 
-  /** From now on a node finds these names again and again. */
+  /** Makes the node's discovery return these names periodically. */
   void search(Node node, List<NodeName> names) {
     if (node.runs()) {
       node.cluster().found(world.now, names);

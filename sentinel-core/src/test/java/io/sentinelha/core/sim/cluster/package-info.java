@@ -1,7 +1,6 @@
 /**
- * Supervisors that join, leave, crash and are cut off from each other, while they elect leaders:
- * the machine that keeps their list of members, under a virtual clock. Masters and replicas are not
- * needed for that.
+ * Deterministic simulation of the cluster membership protocol. Supervisors join, leave, crash and
+ * are partitioned while they elect leaders. Data servers are not modelled.
  */
 @NullMarked
 package io.sentinelha.core.sim.cluster;

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * One server of a lossless group loses its disk, or reboots with an old file: the master, one that
- * has just been promoted, or any. Every write that it acknowledged is on another server, too.
+ * A fault for lossless groups: one server loses its disk or reboots with a stale file. The victim
+ * is the master, a newly promoted master or a random server. Every write that it acknowledged is
+ * also on another server.
  */
 final class Amnesia implements Observer {
 
@@ -80,14 +81,14 @@ final class Amnesia implements Observer {
         () -> {
           if (!node.isAlive()) {
             node.restart(with);
-            if (with == Start.EMPTY && random.nextBoolean()) { // Only the supervisors set that.
+            if (with == Start.EMPTY && random.nextBoolean()) { // Only supervisors set it.
               node.setGuard(Guard.OFF.withSyncReplicas(node.guard().syncReplicas()));
             }
           }
         });
   }
 
-  /** Moments matter as much as seconds. */
+  /** A random delay, as often below 300 ms as up to 4 s. */
   private long some() {
     return 1 + random.nextLong(random.nextBoolean() ? 300 : 4_000);
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A replica with the best priority falls behind, or is stuck in a full sync. Then its master is
- * down for some seconds, and comes back with its data.
+ * A fault in which the replica with the best priority lags or is stuck in a full sync. Its master
+ * then goes down for some seconds and restarts with its data.
  */
 final class BadReplica {
 

@@ -10,7 +10,10 @@ import io.sentinelha.core.sim.Violation;
 import io.sentinelha.core.sim.World;
 import java.util.SplittableRandom;
 
-/** A tool copies the hellos of another group's three supervisors to one server, for a while. */
+/**
+ * A fault in which the hello messages of an unrelated group with the same master name reach one
+ * server. It also checks that the supervisors ignore them.
+ */
 final class ForeignHellos implements Observer {
 
   private static final long SALT = 0xf0e16L;

@@ -17,7 +17,7 @@ final class GrayFailure {
 
   private GrayFailure() {}
 
-  /** Schedules one that ends within the storm. It draws from a generator of its own. */
+  /** Schedules one that ends within the fault phase. It uses a separate random generator. */
   static void schedule(World world, boolean isGuarded) {
     SplittableRandom random = new SplittableRandom(world.seed ^ SALT);
     long millis = random.nextLong(Plan.LONGEST_FAULT_MILLIS / 2, Plan.LONGEST_FAULT_MILLIS);

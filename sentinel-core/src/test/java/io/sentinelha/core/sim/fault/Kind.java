@@ -1,34 +1,34 @@
 package io.sentinelha.core.sim.fault;
 
-/** The kinds of faults, with how often each is drawn in comparison to the others. */
+/** The kinds of injected faults, with their relative weights. */
 public enum Kind {
-  /** The process of a primary dies; it comes back with its data, an old file, or nothing. */
+  /** A master is killed and restarts with its data, a stale file, or no data. */
   KILL_PRIMARY(10),
-  /** The machine of a primary goes dark. */
+  /** A master's machine loses power. */
   POWER_OFF_PRIMARY(5),
-  /** A primary hangs and wakes. */
+  /** A master's process is paused and resumed. */
   PAUSE_PRIMARY(8),
-  /** All primaries die at once. */
+  /** All masters are killed at once. */
   MASS_DEATH(4),
-  /** A replica dies and comes back with its data, an old file, nothing, or somebody else's data. */
+  /** A replica is killed and restarts with its data, a stale file, no data, or unrelated data. */
   KILL_REPLICA(6),
   PAUSE_REPLICA(3),
-  /** A primary dies while a replica restarts and cannot reach it any more. */
+  /** A replica restarts in isolation, and then its master is killed. */
   RACK(7),
   KILL_SUPERVISOR(6),
   PAUSE_SUPERVISOR(5),
-  /** Most supervisors die and come back. */
+  /** Most supervisors are killed and restarted. */
   KILL_SUPERVISORS(3),
-  /** Whoever next says that it does something in a failover is killed, stopped or cut off then. */
+  /** The next supervisor to reach a given failover step is killed, paused or partitioned. */
   AMBUSH(12),
-  /** As before, but it is the chosen replica that is hit. */
+  /** At a given failover step, a random replica is killed or paused. */
   AMBUSH_CHOSEN(5),
-  /** The network falls into two parts. */
+  /** The network splits in two. */
   PARTITION(7),
-  /** The primary, alone or with a supervisor and a client, is cut off from the rest. */
+  /** A master is partitioned from the rest, alone or with a supervisor and a client. */
   ISOLATE_PRIMARY(7),
   ISOLATE_SUPERVISOR(4),
-  /** Some ways between hosts are cut in one direction. */
+  /** Some links drop messages in one direction. */
   ONE_WAY(5),
   /** Messages are stalled and connections break at random. */
   FLAKY(5),
@@ -39,9 +39,9 @@ public enum Kind {
   SLOW_DISK(5),
   /** The disk fails and the process dies soon after. */
   DISK_FAILURE_AND_DEATH(4),
-  /** Somebody makes a replica a primary by hand. */
+  /** An operator promotes a replica by hand. */
   STRAY_PRIMARY(2),
-  /** A replica is made to follow somebody else by hand. */
+  /** An operator points a replica at another server by hand. */
   STRAY_REPLICA(2);
 
   private final int weight;

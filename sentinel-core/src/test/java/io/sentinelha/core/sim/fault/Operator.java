@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Orders switchovers, whatever else is going on. */
+/** Requests switchovers at random times during the fault phase. */
 final class Operator {
 
   private static final long SALT = 0x0b5e55edL;

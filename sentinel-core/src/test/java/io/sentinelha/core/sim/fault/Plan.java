@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * What one world is like, drawn from its seed: how large the group is, how patient, how fast its
- * network and disks are, and what will befall it.
+ * The configuration and fault schedule of one run, derived from its seed: group size, timeouts,
+ * network and disk latencies, and faults.
  *
  * @param supervisors 3 to 7
  * @param quorum from 1 to all
- * @param groups how many primaries
- * @param replicas of each primary
- * @param acquainted whether the supervisors know the group from the beginning
- * @param faults in the order of their moments
+ * @param groups the number of monitored masters
+ * @param replicas the number of replicas per master
+ * @param acquainted whether the supervisors know their peers and the replicas from the start
+ * @param faults in time order
  */
 public record Plan(
     int supervisors,
@@ -40,21 +40,20 @@ public record Plan(
     int duplicates,
     List<Fault> faults) {
 
-  /** When the first fault may happen, after the beginning. */
+  /** The fault-free time at the start of a run. */
   public static final long CALM_BEFORE_MILLIS = 5_000;
 
-  /** How long faults may begin. */
+  /** The length of the phase in which faults start. */
   public static final long STORM_MILLIS = 22_000;
 
   private static final int SHORTEST_FAULT_MILLIS = 200;
   private static final int LONGEST_SPREAD_MILLIS = 12_000;
 
-  /** No cut of the network and no pause takes longer. */
+  /** The maximum duration of a partition or pause. */
   public static final long LONGEST_FAULT_MILLIS = SHORTEST_FAULT_MILLIS + LONGEST_SPREAD_MILLIS;
 
   private static final long SALT = 0x5DEECE66DL;
 
-  /** One fault. */
   public record Fault(long at, Kind kind, long duration) {}
 
   /** Draws the plan of a seed. */
@@ -91,33 +90,32 @@ public record Plan(
         faults(random));
   }
 
-  /** In so many worlds, one has somebody who orders switchovers amid all that. */
+  /** One in this many runs has switchovers during the faults. */
   private static final int SEEDS_PER_OPERATOR = 4;
 
-  /** In so many runs below lossless, one has a {@link BadReplica}. */
+  /** One in this many runs that are not lossless has a {@link BadReplica}. */
   private static final int SEEDS_PER_BAD_REPLICA = 3;
 
-  /** One of so many runs receives the hellos of another group with the same name. */
+  /** One in this many runs receives the hellos of another group with the same name. */
   private static final int SEEDS_PER_OTHER_GROUP = 7;
 
-  /** In so many worlds, one promises that no acknowledged write is lost. */
+  /** One in this many runs uses {@code write-safety lossless}. */
   private static final int SEEDS_PER_PROMISE = 5;
 
   /**
-   * In so many worlds, one makes that promise and has a server that loses its data amid all that.
-   * Every replica may be promoted there.
+   * One in this many runs is lossless and has a server that loses its data. No replica has priority
+   * 0 in those runs.
    */
   private static final int SEEDS_PER_LOST_DISK = 3 * SEEDS_PER_PROMISE;
 
-  /** One of so many runs that are not lossless has a gray failure beside its other faults. */
+  /** One in this many runs that are not lossless also has a gray failure. */
   private static final int SEEDS_PER_GRAY_FAILURE = 3;
 
-  /** Whether the world of a seed makes that promise. */
   public static boolean isLossless(long seed) {
     return seed % SEEDS_PER_PROMISE == 2;
   }
 
-  /** The n-th seed whose world makes that promise. */
+  /** The n-th seed of a lossless run. */
   public static long losslessSeed(long n) {
     return n % (Long.MAX_VALUE / SEEDS_PER_PROMISE) * SEEDS_PER_PROMISE + 2;
   }
@@ -155,7 +153,7 @@ public record Plan(
         at++;
       }
       long moment = CALM_BEFORE_MILLIS + random.nextLong(STORM_MILLIS);
-      // Faults that come close to each other are the interesting ones.
+      // Overlapping faults are the most likely to find bugs.
       if (i > 0 && random.nextInt(3) == 0) {
         moment = faults.get(i - 1).at() + random.nextLong(3_000);
       }
@@ -168,7 +166,7 @@ public record Plan(
     return List.copyOf(faults);
   }
 
-  /** Builds the world, without its faults. */
+  /** Builds the simulation, without scheduling its faults. */
   public World build(long seed) {
     World world = new World(seed);
     world.network.latencyUpTo(latency);
@@ -206,7 +204,7 @@ public record Plan(
     added.forEach(world::begin);
   }
 
-  /** What a supervisor of a group that has existed for long has on its disk. */
+  /** The saved state of a supervisor that has already discovered its peers and the replicas. */
   private List<DurableState.Primary> known(World world, int me) {
     List<DurableState.Peer> peers = new ArrayList<>();
     for (int i = 0; i < supervisors; i++) {
@@ -234,7 +232,7 @@ public record Plan(
     return String.valueOf((char) ('a' + i)).repeat(40);
   }
 
-  /** Lets everything happen that was drawn. */
+  /** Schedules all faults. */
   public Storm unleash(World world) {
     Storm storm = new Storm(world, settings.isLossless());
     for (Fault fault : faults) {
@@ -258,7 +256,7 @@ public record Plan(
     return storm;
   }
 
-  /** Within how long everything must be well again after the faults stop. */
+  /** The time within which the system must converge after the faults end. */
   public long settlingMillis() {
     return 45_000
         + 4 * settings.failoverTimeoutMillis()

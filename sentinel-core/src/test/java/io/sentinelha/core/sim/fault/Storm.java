@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** Carries faults out, and ends them all when the storm is over. */
+/** Injects the faults of a {@link Plan}, and heals them all when the fault phase ends. */
 public final class Storm implements Observer {
 
   private static final List<String> MOMENTS =
@@ -26,14 +26,14 @@ public final class Storm implements Observer {
           "+promoted-slave",
           "+config-update-from");
 
-  /** What waits for somebody to say something. */
+  /** A fault that is triggered by the next occurrence of an event. */
   private record Ambush(String event, boolean chosen, long duration) {}
 
   private final World world;
   private final SplittableRandom random;
   private final List<Ambush> ambushes = new ArrayList<>();
 
-  /** Whether disks keep what is on them, and nobody changes roles by hand. */
+  /** Whether to leave out data loss and manual role changes, as lossless runs do. */
   private final boolean isKind;
 
   private boolean over;
@@ -45,7 +45,7 @@ public final class Storm implements Observer {
     world.observe(this);
   }
 
-  /** Something begins, and ends by itself unless the storm ends before. */
+  /** Starts a fault. It heals after its duration or at the end of the fault phase. */
   void strike(Plan.Fault fault) {
     if (over) {
       return;
@@ -146,7 +146,7 @@ public final class Storm implements Observer {
     switch (fault.kind()) {
       case PAUSE_REPLICA -> pause(node, fault.duration());
       case STRAY_REPLICA -> {
-        // Not another primary's: both groups would fight over the node for ever.
+        // Stay within the group, or two groups would reconfigure the node forever.
         List<DataServer> others = world.dataOf(node.group).stream().filter(s -> s != node).toList();
         Endpoint to = one(others).address;
         if (!isKind) {
@@ -162,7 +162,7 @@ public final class Storm implements Observer {
     }
   }
 
-  /** The replica comes back alone, with whatever data, and the primary does not for a while. */
+  /** Restarts a replica in isolation with arbitrary data, and then kills its master for a while. */
   private void rack(DataServer node, long duration) {
     List<DataServer> siblings = world.dataOf(node.group);
     node.kill();
@@ -284,7 +284,7 @@ public final class Storm implements Observer {
     }
   }
 
-  // Ambushes.
+  // Faults triggered by events.
 
   @Override
   public void announced(Member who, Notice notice) {
@@ -324,7 +324,10 @@ public final class Storm implements Observer {
     }
   }
 
-  /** The faults stop: the network heals, disks work, whoever hangs wakes, whoever died is back. */
+  /**
+   * Ends all faults: heals the network, disks and clock drift, and resumes or restarts every
+   * process.
+   */
   public void end() {
     over = true;
     world.network.heal();

@@ -1,4 +1,4 @@
-/** Breaking things: what a world is like and what befalls it, all drawn from its seed. */
+/** Fault injection: the configuration and fault schedule of a run, all derived from its seed. */
 @NullMarked
 package io.sentinelha.core.sim.fault;
 

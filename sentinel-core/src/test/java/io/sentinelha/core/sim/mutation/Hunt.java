@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
-/** Looks for every mutation, seed by seed from 1, until a rule is broken. */
+/** Runs mutation testing: for each mutation, it tries seeds until an invariant is violated. */
 public final class Hunt {
 
   static final int MAX_WORLDS = 2_000;
@@ -19,10 +19,10 @@ public final class Hunt {
   private Hunt() {}
 
   /**
-   * What was found of one mutation.
+   * The result for one mutation.
    *
-   * @param seed the first seed that found it; empty when none of {@link #MAX_WORLDS} did
-   * @param caughtBy the rule that was broken
+   * @param seed the seed that detected it; empty if none of {@link #MAX_WORLDS} did
+   * @param caughtBy the violated invariant
    */
   record Catch(Mutation mutation, Optional<Long> seed, String caughtBy) {
 
@@ -39,7 +39,7 @@ public final class Hunt {
         LongStream.iterate(1, seed -> seed + 1).filter(mutation::isTriedBy).limit(MAX_WORLDS);
     for (long seed : LongStream.concat(LongStream.of(firstGuess), inARow).distinct().toArray()) {
       Optional<String> rule = mutant.brokenRule(seed);
-      // What is broken without the mutation, too, says nothing about it.
+      // A seed that also fails without the mutation proves nothing.
       if (rule.isPresent() && isSound(mutation, seed)) {
         return new Catch(mutation, Optional.of(seed), rule.get());
       }
@@ -53,7 +53,7 @@ public final class Hunt {
         : Trial.brokenRule(seed).isEmpty();
   }
 
-  /** Hunts all of them, as many at once as there are cores; tells each in the order of the list. */
+  /** Tests all mutations in parallel and reports the results in list order. */
   static List<Catch> huntAll(Map<String, Integer> firstGuesses, Consumer<Catch> told) {
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
@@ -75,7 +75,7 @@ public final class Hunt {
     }
   }
 
-  /** Prints the table; the exit status is 1 if a mutation was not found. */
+  /** Prints the results as a table. The exit status is 1 if a mutation survived. */
   public static void main(String[] args) {
     System.out.println("| mutation | rule that it breaks | seeds until caught | caught by |");
     System.out.println("| --- | --- | ---: | --- |");

@@ -29,9 +29,9 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /**
- * The product with one mutation, and the simulation on top of it: one source file is compiled anew
- * in memory, and all classes of the product are loaded a second time, so that they find the mutated
- * ones. The product itself knows nothing of this.
+ * The product and the simulation with one mutation applied. The mutated source file is compiled in
+ * memory, and all project classes are reloaded in a separate class loader so that they link against
+ * it. Production code needs no hooks for this.
  */
 final class Mutant {
 
@@ -44,10 +44,10 @@ final class Mutant {
   }
 
   /**
-   * Makes the mutant.
+   * Compiles and loads the mutant.
    *
-   * @throws IllegalStateException if the text to be replaced is not there exactly once, or the
-   *     result does not compile
+   * @throws IllegalStateException if the original text does not occur exactly once, or the result
+   *     does not compile
    */
   static Mutant of(Mutation mutation) {
     Map<String, byte[]> compiled = compile(mutation.type(), mutated(mutation));
@@ -61,7 +61,7 @@ final class Mutant {
     }
   }
 
-  /** The rule that is broken in the world of this seed; empty if none is. */
+  /** Runs a seed and returns the violated invariant, if any. */
   Optional<String> brokenRule(long seed) {
     try {
       String rule = (String) run.invoke(null, seed);
@@ -84,7 +84,10 @@ final class Mutant {
       int at = source.indexOf(mutation.original());
       if (at < 0 || source.indexOf(mutation.original(), at + 1) >= 0) {
         throw new IllegalStateException(
-            "mutation '" + mutation.name() + "': not exactly once in " + file);
+            "mutation '"
+                + mutation.name()
+                + "': the original text must occur exactly once in  "
+                + file);
       }
       return source.replace(mutation.original(), mutation.replacement());
     } catch (IOException e) {
@@ -92,7 +95,7 @@ final class Mutant {
     }
   }
 
-  /** The folder that holds the modules: tests run in one of them, programs in the folder itself. */
+  /** The repository root. Tests run in a module's directory, and programs in the root. */
   private static Path root() {
     Path here = Path.of("").toAbsolutePath();
     return Files.isDirectory(here.resolve("sentinel-core"))
@@ -162,7 +165,7 @@ final class Mutant {
     }
   }
 
-  /** Keeps what is compiled. */
+  /** Keeps compiled classes in memory. */
   private static final class Memory extends ForwardingJavaFileManager<StandardJavaFileManager> {
     private final Map<String, Bytes> written = new HashMap<>();
 
@@ -186,7 +189,7 @@ final class Mutant {
     }
   }
 
-  /** Loads the product's classes itself, the mutated ones from memory. */
+  /** Reloads the project's classes, taking the mutated ones from memory. */
   private static final class Loader extends ClassLoader {
     private final Map<String, byte[]> mutated;
 

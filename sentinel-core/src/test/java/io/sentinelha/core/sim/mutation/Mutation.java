@@ -5,10 +5,10 @@ import io.sentinelha.core.sim.fault.Plan;
 import java.util.List;
 
 /**
- * A deliberate fault: in one source file, one piece of text is replaced by another.
+ * A deliberate bug that the simulation must detect: a text replacement in one source file.
  *
- * @param name what is done, in a few words
- * @param breaks the rule that no longer holds
+ * @param name a short description of the bug
+ * @param breaks the invariant that it violates
  * @param module the module of the source file
  * @param type the qualified name of the class in it
  * @param original must occur exactly once
@@ -36,17 +36,16 @@ record Mutation(
     return quorum(name, breaks, "roster." + type, original, replacement);
   }
 
-  /** Whether members that come and go find it, rather than masters that die. */
+  /** Whether the membership simulation detects it, rather than the failover simulation. */
   boolean isOfCluster() {
     return type.startsWith(QUORUM + "roster.") || type.equals(QUORUM + "Franchise");
   }
 
-  /** Whether the world of a seed runs the code that is changed. */
+  /** Whether the run of this seed executes the mutated code. */
   boolean isTriedBy(long seed) {
     return !LOSSLESS_ONLY.contains(type) || Plan.isLossless(seed);
   }
 
-  /** All of them. */
   static final List<Mutation> ALL =
       List.of(
           roster(

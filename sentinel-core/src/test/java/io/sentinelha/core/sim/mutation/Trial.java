@@ -3,14 +3,12 @@ package io.sentinelha.core.sim.mutation;
 import io.sentinelha.core.sim.cluster.RandomCluster;
 import io.sentinelha.core.sim.run.SeedRun;
 
-/**
- * The door into a mutant: called from outside its class loader, so it speaks in the JDK's types.
- */
+/** The entry point into a mutant. It is called across class loaders, so it uses only JDK types. */
 public final class Trial {
 
   private Trial() {}
 
-  /** Runs a world of members that come and go; returns the rule that was broken, or nothing. */
+  /** Runs the membership simulation and returns the violated invariant, or an empty string. */
   public static String brokenRuleOfCluster(long seed) {
     try {
       return RandomCluster.live(seed).rule().orElse("");
@@ -19,7 +17,7 @@ public final class Trial {
     }
   }
 
-  /** Runs a world; returns the rule that was broken, or nothing. */
+  /** Runs the failover simulation and returns the violated invariant, or an empty string. */
   public static String brokenRule(long seed) {
     return SeedRun.of(seed).rule().orElse("");
   }

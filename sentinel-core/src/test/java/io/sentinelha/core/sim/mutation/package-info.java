@@ -1,6 +1,4 @@
-/**
- * Deliberate faults in the rules, each of which the simulation must find: proof that the net holds.
- */
+/** Mutation testing: deliberate bugs in the protocol, each of which the simulation must detect. */
 @NullMarked
 package io.sentinelha.core.sim.mutation;
 

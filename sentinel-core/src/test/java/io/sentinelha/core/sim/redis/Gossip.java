@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What peers say and ask: hellos, questions about a master, requests for a vote. */
+/** The Redis Sentinel model's handling of peer messages: hellos, down queries and vote requests. */
 final class Gossip {
 
   private final RedisSentinel self;
@@ -18,7 +18,7 @@ final class Gossip {
     this.masters = masters;
   }
 
-  /** Whether the primary is down, and whom this supervisor votes for. */
+  /** Answers IS-MASTER-DOWN-BY-ADDR, and votes if it names a candidate. */
   Reply.DownState judge(Request.IsDown question) {
     Optional<Master> found =
         masters.values().stream()

@@ -10,7 +10,10 @@ import io.sentinelha.core.sim.redis.Instance.Reconfiguration;
 import io.sentinelha.core.sim.redis.Master.Stage;
 import java.util.Optional;
 
-/** What an answer changes. Answers to orders are not looked at: only reports tell what happened. */
+/**
+ * The Redis Sentinel model's handling of replies from an instance. Replies to REPLICAOF are
+ * ignored; only INFO confirms a role change.
+ */
 final class Hearing {
 
   private static final int HELLOS_BEFORE_MENDING = 4;

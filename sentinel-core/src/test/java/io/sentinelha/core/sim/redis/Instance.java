@@ -8,12 +8,12 @@ import io.sentinelha.core.sim.Connection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A primary, a replica or a peer, with the links to it. */
+/** The Redis Sentinel model's state for one master, replica or peer, including its links. */
 final class Instance {
 
   static final long NEVER = -1;
 
-  /** How far the pointing of a replica at a new primary has come. */
+  /** The progress of pointing a replica at the new master. */
   enum Reconfiguration {
     NONE,
     SENT,
@@ -24,10 +24,10 @@ final class Instance {
   final Endpoint address;
   final LinkId link;
 
-  /** Of a peer: its id. Of a data node: what it last said. */
+  /** A peer's ID, or the run ID from a server's last INFO. */
   String runId = "";
 
-  // Links. A link is taken for open as soon as it is begun, and closed when that fails.
+  // Links. A link counts as open from the start of the attempt until it fails.
   @Nullable Connection command;
   @Nullable Connection pubsub;
   boolean commandOpen;
@@ -37,7 +37,7 @@ final class Instance {
   long pubsubSince = NEVER;
   long lastHeard = NEVER;
 
-  // Signs of life.
+  // Liveness.
   long pingSince;
   long lastPing = NEVER;
   long lastPong;
@@ -47,7 +47,7 @@ final class Instance {
   long downSince = NEVER;
   long lastDownAt = NEVER;
 
-  // What a data node says.
+  // From a server's INFO.
   long infoAt = NEVER;
   Role role;
   long roleSince;
@@ -60,7 +60,7 @@ final class Instance {
   Reconfiguration reconfiguration = Reconfiguration.NONE;
   long reconfiguringSince = NEVER;
 
-  // What a peer says.
+  // From a peer's replies.
   boolean saysDown;
   long answeredAt = NEVER;
   Optional<String> leader = Optional.empty();
@@ -81,7 +81,7 @@ final class Instance {
     return downSince != NEVER;
   }
 
-  /** Takes in a report; what is not in it stays as it was. */
+  /** Applies an INFO reply. Absent fields keep their values. */
   void reported(NodeInfo info, long now) {
     info.runId().ifPresent(id -> runId = id);
     linkDownMillis = info.linkDownSeconds() * 1_000;

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The failover of one primary, one stage and one tick at a time. */
+/** The Redis Sentinel model's failover state machine, which advances by one stage per tick. */
 final class Leading {
 
   private static final int RECENT_PINGS = 5;
@@ -73,7 +73,7 @@ final class Leading {
     self.say("+failover-state-select-slave", self.subject(master));
   }
 
-  /** Who has the majority and the quorum in this election, the own vote included. */
+  /** The candidate that has a majority and the quorum, counting this Sentinel's own vote. */
   private Optional<String> leader() {
     Map<String, Integer> counts = new HashMap<>();
     for (Instance peer : master.peers.values()) {

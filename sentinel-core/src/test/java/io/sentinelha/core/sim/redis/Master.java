@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One watched primary: what Redis Sentinel keeps of it. */
+/** The Redis Sentinel model's state for one monitored master. */
 final class Master {
 
   /** The stages of a failover. */
@@ -39,7 +39,7 @@ final class Master {
   long stageSince;
   long failoverEpoch;
 
-  /** Nobody tries again within twice the failover timeout of this moment. */
+  /** No new attempt starts within twice the failover timeout of this time. */
   long failoverStart;
 
   boolean forced;
@@ -53,7 +53,7 @@ final class Master {
     this.failoverStart = -2 * settings.failoverTimeoutMillis();
   }
 
-  /** Where it is now: the promoted replica from the moment its promotion was seen. */
+  /** The current address: that of the promoted replica once its promotion is confirmed. */
   Endpoint address() {
     boolean moved = stage == Stage.RECONFIGURE || stage == Stage.UPDATE;
     return moved && promoted != null ? promoted.address : node.address;

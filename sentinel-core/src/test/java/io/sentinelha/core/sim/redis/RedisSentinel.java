@@ -21,9 +21,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A supervisor that follows Redis Sentinel's rules. What it saves is on disk at once, as there,
- * because the process waits for the disk; what it does not save (whom it voted for, who is down) is
- * lost when it dies.
+ * A model of Redis Sentinel, for simulating mixed groups. As in Redis, saves are synchronous, and
+ * unsaved state (the candidate it voted for, down states) is lost in a crash.
  */
 public final class RedisSentinel extends Member {
 
@@ -92,7 +91,7 @@ public final class RedisSentinel extends Member {
     return peer;
   }
 
-  // What the world asks.
+  // Queries from the simulation.
 
   @Override
   public String runId() {
@@ -153,7 +152,7 @@ public final class RedisSentinel extends Member {
     return Optional.ofNullable(masters.get(primaryName)).orElseThrow();
   }
 
-  // Saying and saving.
+  // Events and persistence.
 
   void say(String event, String details) {
     announce(new Notice(Notice.Level.WARNING, event, details));
@@ -176,7 +175,7 @@ public final class RedisSentinel extends Member {
     return address.host() + " " + address.port();
   }
 
-  /** On disk when this returns; if the disk fails, what is in memory stands all the same. */
+  /** Saves synchronously. If the disk fails, the in-memory state still takes effect. */
   void flush() {
     if (!diskFails()) {
       disk = State.of(disk, currentEpoch, masters.values());
@@ -193,7 +192,7 @@ public final class RedisSentinel extends Member {
     say("+new-epoch", Long.toString(epoch));
   }
 
-  /** One vote for each primary and epoch, first come, first served. */
+  /** Grants one vote per master and epoch, to the first candidate that asks. */
   Optional<String> vote(Master master, long epoch, String candidate) {
     if (epoch > currentEpoch) {
       adopt(epoch);
@@ -249,7 +248,7 @@ public final class RedisSentinel extends Member {
     for (Master master : masters.values()) {
       new Watching(this, master).tick();
     }
-    // One primary in each tick, the last that is ready.
+    // Switch at most one master per tick: the last one that is ready.
     List<Master> ready = new ArrayList<>();
     masters.values().stream().filter(m -> m.stage == Master.Stage.UPDATE).forEach(ready::add);
     if (!ready.isEmpty()) {
@@ -261,7 +260,7 @@ public final class RedisSentinel extends Member {
     }
   }
 
-  /** The primary is somewhere else: the peers are kept, everything else begins anew. */
+  /** Switches to a new master address. Peers are kept and all other state is reset. */
   void moveTo(Master master, Endpoint to) {
     Endpoint from = master.node.address;
     say("+switch-master", master.name + " " + words(from) + " " + words(to));
@@ -273,7 +272,7 @@ public final class RedisSentinel extends Member {
     master.replicas.clear();
     long lastAttempt = master.node.lastAttempt;
     master.node = newInstance(to, Role.PRIMARY);
-    master.node.lastAttempt = lastAttempt; // Redis keeps the link, and with it the pace.
+    master.node.lastAttempt = lastAttempt; // Redis keeps the link and its retry time.
     register(master, master.node, false);
     master.objectivelyDownSince = Instance.NEVER;
     master.leader = Optional.empty();
@@ -337,7 +336,7 @@ public final class RedisSentinel extends Member {
     }
   }
 
-  /** Sends on the command link; what is sent before the connection stands waits for it. */
+  /** Sends on the command link. Returns false if the link is not open. */
   boolean tell(Instance to, Request request) {
     if (to.command == null || !to.commandOpen) {
       return false;
@@ -369,7 +368,7 @@ public final class RedisSentinel extends Member {
     }
   }
 
-  // What peers say.
+  // Requests from peers.
 
   @Override
   protected void handle(Connection from, Request request) {
@@ -384,11 +383,11 @@ public final class RedisSentinel extends Member {
     } else if (request instanceof Request.IsDown question) {
       answer(from, question, gossip.judge(question));
     } else {
-      throw new AssertionError("a supervisor is never asked " + request);
+      throw new AssertionError("unexpected request to a Redis Sentinel:  " + request);
     }
   }
 
-  /** A hello, from the pub/sub channel of a data node or from the peer itself. */
+  /** Handles a hello message, received through Pub/Sub or directly from the peer. */
   void greet(String payload) {
     gossip.hear(payload);
   }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What Redis Sentinel's configuration file would contain. */
+/** Converts the Redis Sentinel model's state to what its configuration file would contain. */
 final class State {
 
   private State() {}
@@ -21,7 +21,7 @@ final class State {
         masters.stream().map(State::of).toList());
   }
 
-  /** What a crash would leave of the promises about a master. */
+  /** The persisted election state for a master. */
   static Member.Promises promises(DurableState disk, String primaryName) {
     return disk.primaries().stream()
         .filter(p -> p.name().equals(primaryName))

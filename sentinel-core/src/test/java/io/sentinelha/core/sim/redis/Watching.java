@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is done about one primary and all that belongs to it in one tick. */
+/**
+ * The Redis Sentinel model's timer work for one master: reconnects, PING, INFO and down detection.
+ */
 final class Watching {
 
   private static final int ANSWERS_VALID_PERIODS = 5;

@@ -1,6 +1,6 @@
 /**
- * A model of Redis Sentinel for mixed groups: its rules, not its code. It looks at everything ten
- * to nineteen times a second and does nothing in between.
+ * A model of Redis Sentinel's behavior, for simulating mixed groups. Like the original, it acts on
+ * a timer that fires 10 to 19 times a second.
  */
 @NullMarked
 package io.sentinelha.core.sim.redis;

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What became of one world.
+ * The result of one simulation run.
  *
- * @param hash of its history
- * @param millis how long it lived, in its own time
- * @param lost acknowledged writes that are gone, by {@link Ledger.Cause}
- * @param settledAfter milliseconds from the end of the faults until all was well; -1 for never
- * @param rule the rule that was broken; empty when none was
+ * @param hash the hash of its history
+ * @param millis its duration in virtual time
+ * @param lost the number of lost acknowledged writes, by {@link Ledger.Cause}
+ * @param settledAfter milliseconds from the end of the faults until convergence; -1 for never
+ * @param rule the violated invariant, if any
  * @param lines the transcript, if one was asked for
  */
 public record Outcome(

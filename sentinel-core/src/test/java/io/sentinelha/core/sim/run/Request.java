@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * What is asked of {@code bin/sim}.
+ * The command-line options of {@code bin/sim}.
  *
- * @param seeds how many in a row; 0 if only random ones were asked for
+ * @param seeds the number of consecutive seeds; 0 if only random ones were requested
  */
 record Request(
     boolean help,
@@ -26,26 +26,26 @@ record Request(
       Usage: sim [--seeds N] [--from S] [--random-for SECONDS] [--seed S] [--json FILE] [--threads N]
              sim --mutations
 
-        --seeds N             worlds of N seeds in a row (default 1000 if nothing else is asked for)
-        --from S              the first of them (default 1)
-        --random-for SECONDS  after them, worlds of fresh random seeds
-        --seed S              one world, with its transcript
-        --json FILE           the summary goes there as well
-        --lossless            only worlds with write-safety lossless; a third of them lose a disk
+        --seeds N             run N consecutive seeds (default 1000 without --random-for)
+        --from S              the first seed (default 1)
+        --random-for SECONDS  then run random seeds for this long
+        --seed S              run one seed and print its transcript
+        --json FILE           also write the summary to FILE
+        --lossless            only runs with write-safety lossless; a third of them lose a disk
         --threads N           default: one for each core
-        --mutations           alone: the table of deliberate faults and the seeds that find them
-        --help                this text
+        --mutations           list the deliberate bugs and the seeds that detect them
+        --help                print this help
 
       The summary is JSON on standard output, the progress is on standard error. The exit status is 1
-      if a rule was broken, 2 for a wrong option.
+      if an invariant was violated, 2 for an invalid option.
       """;
 
   private static final long DEFAULT_SEEDS = 1_000;
 
   /**
-   * Reads a command line.
+   * Parses a command line.
    *
-   * @throws IllegalArgumentException whose message says what is wrong with it
+   * @throws IllegalArgumentException if it is invalid
    */
   static Request read(List<String> args) {
     boolean help = false;
@@ -69,7 +69,7 @@ record Request(
         case "--json" -> json = Optional.of(Path.of(value(option, left)));
         case "--threads" -> threads = (int) positive(option, left, Short.MAX_VALUE);
         case "--mutations" ->
-            throw new IllegalArgumentException(option + " must be the first word");
+            throw new IllegalArgumentException(option + " must be the first argument");
         default -> throw new IllegalArgumentException("unknown option " + option);
       }
     }

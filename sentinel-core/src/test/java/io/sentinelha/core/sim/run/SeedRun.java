@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** One world from its beginning to its end: calm, storm, settlement, calm again, account. */
+/**
+ * Runs one seed with all checkers: startup, faults, convergence, a stable period, and the write
+ * audit.
+ */
 public final class SeedRun {
 
   private static final long LOOK_MILLIS = 250;
@@ -51,12 +54,11 @@ public final class SeedRun {
     world.observe(ledger);
   }
 
-  /** Runs the world of a seed. */
   public static Outcome of(long seed) {
     return new SeedRun(seed, false).run();
   }
 
-  /** Runs the world of a seed and writes down what happens. */
+  /** Runs a seed and records a transcript. */
   public static Outcome withTranscript(long seed) {
     return new SeedRun(seed, true).run();
   }
@@ -82,7 +84,7 @@ public final class SeedRun {
     return e + (trace.length > 0 ? " at " + trace[0] : "");
   }
 
-  /** Returns how long it took to settle after the storm. */
+  /** Returns the time from the end of the faults until convergence. */
   private long live() {
     if (!plan.acquainted()) {
       long end = world.scheduler.now() + ACQUAINTANCE_MILLIS;
@@ -94,7 +96,7 @@ public final class SeedRun {
     return settle();
   }
 
-  /** Waits until all is well and stays so; returns how long it took until it was. */
+  /** Waits until the system converges and stays stable, and returns the time to convergence. */
   private long settle() {
     long calm = world.scheduler.now();
     long end = calm + plan.settlingMillis();
@@ -115,7 +117,7 @@ public final class SeedRun {
   }
 
   private Optional<String> strangers() {
-    return world.isAcquainted() ? Optional.empty() : Optional.of("they do not");
+    return world.isAcquainted() ? Optional.empty() : Optional.of("discovery is incomplete");
   }
 
   private void await(String rule, long end, Supplier<Optional<String>> trouble) {

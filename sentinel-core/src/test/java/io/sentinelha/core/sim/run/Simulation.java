@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
-/** The program behind {@code bin/sim}. */
+/** The {@code bin/sim} program, which runs seeds in parallel and prints a summary. */
 public final class Simulation {
 
   private static final int WRONG_USAGE = 2;
@@ -43,10 +43,10 @@ public final class Simulation {
   }
 
   /**
-   * Does what is asked for and returns the exit status.
+   * Runs a command line and returns the exit status.
    *
-   * @param worlds runs the world of a seed
-   * @param told runs it and writes down what happens
+   * @param worlds runs one seed
+   * @param told runs one seed with a transcript
    */
   public static int run(
       List<String> args,
@@ -83,18 +83,14 @@ public final class Simulation {
     return simulation.report(request.json(), out);
   }
 
-  /** Tried before the run, which may take hours. */
+  /** Checked up front, because the run may take hours. */
   private static boolean isWritable(Path file, PrintStream err) {
     try {
       Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND).close();
       return true;
     } catch (IOException e) {
       err.println(
-          "sim: --json "
-              + file
-              + " cannot be written ("
-              + e
-              + "); name a file in a folder that can");
+          "sim: --json " + file + " cannot be written (" + e + "); choose a writable directory");
       return false;
     }
   }
@@ -165,7 +161,7 @@ public final class Simulation {
     }
   }
 
-  /** Whatever is thrown, by the models too, is that world's fault: it must not end the others. */
+  /** Counts any exception as a failure of this seed, so that the other seeds continue. */
   private void live(long seed) {
     Outcome outcome;
     try {
@@ -188,8 +184,7 @@ public final class Simulation {
         count > 0 && rate > 0
             ? String.format(" of %d, %.0f s left", count, (count - worlds) / rate)
             : "";
-    err.printf(
-        "sim: %d worlds%s, %.0f worlds/s, %d broken%n", worlds, end, rate, tally.violations());
+    err.printf("sim: %d runs%s, %.0f runs/s, %d failed%n", worlds, end, rate, tally.violations());
   }
 
   private int report(Optional<Path> json, PrintStream out) throws IOException {
@@ -200,7 +195,7 @@ public final class Simulation {
       mapper.writeValue(json.get().toFile(), summary);
     }
     if (died.get()) {
-      err.println("sim: a thread died, so worlds are missing");
+      err.println("sim: a worker thread died, so some seeds did not run");
     }
     return tally.violations() == 0 && !died.get() ? 0 : 1;
   }

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What became of many worlds, added up. Used by several threads. */
+/** Aggregates the results of many simulation runs. It is thread-safe. */
 final class Tally {
 
   private static final int BROKEN_KEPT = 100;
 
-  /** A world in which a rule was broken. */
+  /** A run that violated an invariant. */
   record Broken(long seed, String message) {}
 
   private final Map<Kind, Long> faults = new EnumMap<>(Kind.class);
@@ -47,7 +47,7 @@ final class Tally {
     outcome.rule().ifPresent(rule -> addBroken(rule, outcome.seed(), outcome.message()));
   }
 
-  /** A world that did not live to have an outcome. */
+  /** Counts a run that ended with an exception. */
   synchronized void addThrown(long seed, String message) {
     worlds++;
     addBroken("nothing throws", seed, message);
@@ -69,7 +69,7 @@ final class Tally {
     return violations;
   }
 
-  /** For the summary, in the order in which it is to be read. */
+  /** The fields of the JSON summary, in output order. */
   synchronized Map<String, Object> summary(double seconds) {
     Map<String, Object> all = new LinkedHashMap<>();
     all.put("worlds", worlds);

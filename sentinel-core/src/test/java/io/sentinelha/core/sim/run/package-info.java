@@ -1,4 +1,4 @@
-/** Running worlds by seed: one with its transcript, or many at once with a summary. */
+/** Runs simulations by seed: one with a transcript, or many in parallel with a summary. */
 @NullMarked
 package io.sentinelha.core.sim.run;
 

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A script: lines of explanation, then blocks. A block is orders, a line {@code ----}, and what was
- * said while they were carried out; an empty line ends it.
+ * A parsed scenario file: comment lines followed by blocks. A block has commands, a line {@code
+ * ----}, and the expected transcript, and ends at an empty line.
  *
  * @param heading the lines that begin with {@code #}
  */
@@ -14,9 +14,9 @@ record Script(List<String> heading, List<Block> blocks) {
   private static final String RULE = "----";
 
   /**
-   * Orders and their outcome.
+   * Commands and their expected transcript.
    *
-   * @param line of the first order in the file, from 1
+   * @param line the one-based line number of the first command
    */
   record Block(int line, List<String> orders, List<String> transcript) {}
 

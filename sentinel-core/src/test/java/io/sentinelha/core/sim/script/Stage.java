@@ -20,10 +20,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A group that is told what to do by the words of a script, and what it says. */
+/**
+ * Executes the commands of a scenario file against a simulated group and records the transcript.
+ */
 final class Stage {
 
-  /** Long enough for everybody to be past its start, in which a pause is no tilt. */
+  /** Outlasts the startup period, during which a pause does not trigger TILT. */
   private static final long SETTLE_MILLIS = 13_000;
 
   private static final long ACQUAINTANCE_MILLIS = 30_000;
@@ -39,7 +41,7 @@ final class Stage {
     world.members().forEach(m -> m.onNotice(this::heard));
   }
 
-  /** Sets up what the first order of a script describes, and lets it settle. */
+  /** Builds the group that the scenario's first command describes, and lets it settle. */
   static Stage set(String order) {
     Map<String, String> options = new HashMap<>();
     for (String word : order.split(" +")) {
@@ -89,7 +91,7 @@ final class Stage {
         : 1_000 * Long.parseLong(text.substring(0, text.length() - 1));
   }
 
-  /** Carries orders out and returns what was said meanwhile. */
+  /** Executes commands and returns their transcript. */
   List<String> play(List<String> orders) {
     lines = new ArrayList<>();
     orders.forEach(this::obey);
@@ -130,7 +132,7 @@ final class Stage {
       case "monitor" ->
           ask(w[1], id -> new Event.Monitor(id, w[2], host(w[3]).address, Integer.parseInt(w[4])));
       case "hello" -> hello(w);
-      default -> throw new IllegalArgumentException("no such order: " + order);
+      default -> throw new IllegalArgumentException("unknown scenario command:  " + order);
     }
   }
 
@@ -138,7 +140,7 @@ final class Stage {
     return Arrays.asList(words).subList(1, words.length);
   }
 
-  /** {@code hello s1 from=10.0.1.9 epoch=5 primary=p at=p2 config=5}: as a peer would say it. */
+  /** Injects a hello message: {@code hello s1 from=10.0.1.9 epoch=5 primary=p at=p2 config=5}. */
   private void hello(String[] w) {
     Map<String, String> options = new HashMap<>();
     Arrays.stream(w).skip(2).map(x -> x.split("=", 2)).forEach(x -> options.put(x[0], x[1]));
@@ -200,7 +202,7 @@ final class Stage {
     return world.everybody().stream()
         .filter(h -> h.name.equals(name))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("nobody is called " + name));
+        .orElseThrow(() -> new IllegalArgumentException("unknown host  " + name));
   }
 
   private DataServer data(String name) {
@@ -211,7 +213,7 @@ final class Stage {
     return (Supervisor) host(name);
   }
 
-  // What is said.
+  // The transcript.
 
   private void heard(Member who, Notice notice) {
     say(who.name, notice.event() + " " + brief(notice.details()));
@@ -222,7 +224,7 @@ final class Stage {
     lines.add(String.format(Locale.ROOT, "%7.3f %-2s %s", seconds, who, what).stripTrailing());
   }
 
-  /** Names instead of addresses and ids, and each said once. */
+  /** Replaces addresses and IDs with host names, and removes the resulting repetitions. */
   private String brief(String details) {
     String text = details;
     for (Host host : world.everybody()) {

@@ -1,6 +1,6 @@
 /**
- * Stories of a group as text: orders, and what the supervisors then say, with the moment of virtual
- * time. They are read as the manual of the failover, and checked to the letter.
+ * Scenario tests in text files: commands, and the events that the supervisors must publish, with
+ * virtual timestamps. They document failover behavior and are compared exactly.
  */
 @NullMarked
 package io.sentinelha.core.sim.script;
