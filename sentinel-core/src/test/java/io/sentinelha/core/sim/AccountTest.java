@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What supervisors tell afterwards is what happened. */
+/** Checks that the supervisors' failover records match what happened in the simulation. */
 final class AccountTest {
 
   private static final PrimarySettings SETTINGS =
@@ -36,16 +36,14 @@ final class AccountTest {
 
   private static World acquainted(long seed) {
     World world = World.of(seed, 3, 2, SETTINGS);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
 
   private static void awaitMove(World world) {
     world.until(
-        "a new primary",
-        () -> world.allName(world.data(2)) || world.allName(world.data(3)),
-        10_000);
+        "a new master", () -> world.allName(world.data(2)) || world.allName(world.data(3)), 10_000);
   }
 
   private static Account last(Supervisor supervisor) {
@@ -62,7 +60,7 @@ final class AccountTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void everySupervisorTellsOfTheSameFailoverUnderTheSameId(long seed) {
+  void allSupervisorsRecordTheFailoverUnderTheSameId(long seed) {
     World world = acquainted(seed);
     world.data(1).kill();
     awaitMove(world);
@@ -85,7 +83,7 @@ final class AccountTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void votesThatTheLeaderTellsAreThoseThatVotersTell(long seed) {
+  void leaderAndVotersRecordTheSameVotes(long seed) {
     World world = acquainted(seed);
     world.data(1).kill();
     awaitMove(world);
@@ -124,11 +122,11 @@ final class AccountTest {
   }
 
   @Test
-  void anAttemptWithoutAFitReplicaSaysWhyForEach() {
+  void abortedFailoverRecordsWhyEachReplicaIsIneligible() {
     World world = acquainted(4);
     world.data(2).setPriority(0);
     world.data(3).setPriority(0);
-    world.run(11_000); // Until that is reported.
+    world.run(11_000); // Wait for the next INFO.
     world.data(1).kill();
     world.run(5_000);
 
@@ -144,7 +142,7 @@ final class AccountTest {
   }
 
   @Test
-  void aForcedFailoverIsAnOrderHereAndNewsElsewhere() {
+  void forcedFailoverIsRecordedAsRequestedOnlyByItsLeader() {
     World world = acquainted(5);
     world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
     awaitMove(world);
@@ -161,7 +159,7 @@ final class AccountTest {
   }
 
   @Test
-  void aSwitchoverTellsOfTheVotesThatItNeeded() {
+  void switchoverRecordsItsVotes() {
     World world = acquainted(5);
     world
         .supervisor(2)
@@ -179,7 +177,7 @@ final class AccountTest {
     World world = acquainted(6);
     world.network.cut(world.data(1), world.data(2));
     world.network.cut(world.data(1), world.data(3));
-    world.run(12_000); // The primary goes on alone, and says so in its reports.
+    world.run(12_000); // The master continues alone, and its INFO shows the growing offset.
     world.data(1).kill();
     awaitMove(world);
 
@@ -191,13 +189,13 @@ final class AccountTest {
   }
 
   @Test
-  void theFormerPrimaryItselfSaysMoreWhenItCanBeHeardAgain() {
+  void lossIsUpdatedWhenTheFormerMasterIsReachableAgain() {
     World world = acquainted(7);
-    world.isolate(world.data(1)); // Where no order to follow reaches it.
+    world.isolate(world.data(1)); // No REPLICAOF can reach it.
     awaitMove(world);
     Account before = leaders(world);
-    world.data(1).append(world.newWrite()); // From a client on its side of the cut.
-    world.run(10_000); // Until the connection that held an order to follow is given up.
+    world.data(1).append(world.newWrite()); // A write from its side of the partition.
+    world.run(10_000); // Until the connection with the pending REPLICAOF is closed.
     world.network.heal();
     world.until("demoted", () -> !world.data(1).isPrimary(), 10_000);
 
@@ -219,7 +217,7 @@ final class AccountTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whatADeadPrimaryTookLastIsUnknownAndNeverNothing(long seed) {
+  void lossAfterACrashIsNeverReportedAsExactOrZero(long seed) {
     World world = acquainted(seed);
     world.data(1).kill();
     awaitMove(world);
@@ -231,7 +229,7 @@ final class AccountTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void afterAPlannedFailoverAllKnowThatNothingIsLost(long seed) {
+  void plannedFailoverIsRecordedWithZeroLoss(long seed) {
     World world = acquainted(seed);
     world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
     awaitMove(world);
@@ -246,10 +244,11 @@ final class AccountTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aFormerPrimaryThatIsToldToFollowSaysHowFarItCame(long seed) {
+  void demotedMastersOffsetGivesTheExactLoss(long seed) {
     World world =
-        World.of(seed, 3, 2, SETTINGS.withFailsOverAtOnce(true)); // It takes writes to the end.
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+        // It accepts writes until demoted.
+        World.of(seed, 3, 2, SETTINGS.withFailsOverAtOnce(true));
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed);
     world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), reply -> {});
     world.until("promoted", () -> world.data(2).isPrimary() || world.data(3).isPrimary(), 10_000);
@@ -268,7 +267,7 @@ final class AccountTest {
   }
 
   @Test
-  void anOrderThatFailedAsATransactionIsToldWithItsError() {
+  void failedPromotionTransactionIsRecordedWithItsError() {
     World world = acquainted(9);
     world.data(2).refusesTransactions = true;
     world.data(3).refusesTransactions = true;
@@ -284,7 +283,7 @@ final class AccountTest {
   }
 
   @Test
-  void aBlipThatNobodyActedOnLeavesNoAccount() {
+  void outageWithoutAFailoverLeavesNoRecord() {
     World world = acquainted(8);
     world.isolate(world.supervisor(1));
     world.run(10_000);
@@ -295,7 +294,7 @@ final class AccountTest {
   }
 
   @Test
-  void anOutageThatGoesOnHasItsTimelineWithWhatOperatorsChanged() {
+  void ongoingOutageTimelineIncludesSettingChanges() {
     World world = acquainted(1);
     Supervisor alone = world.supervisor(1);
     world.supervisor(2).kill();
@@ -310,12 +309,12 @@ final class AccountTest {
   }
 
   @Test
-  void outageOfAPrimaryThatWasMadeAReplicaCountsFromWhenItLastLed() {
+  void outageOfADemotedMasterCountsFromItsDemotion() {
     World world = acquainted(1);
     long demoted = world.scheduler.now();
     world.data(1).follow(Optional.of(world.data(2).address));
     world.until(
-        "somebody is promoted",
+        "a replica is promoted",
         () -> world.data(2).isPrimary() || world.data(3).isPrimary(),
         30_000);
     long withoutPrimary = world.scheduler.now() - demoted;
@@ -325,7 +324,7 @@ final class AccountTest {
   }
 
   @Test
-  void aVoteThatCouldNotBeSavedIsToldWithTheReason() {
+  void unsavedVoteIsRecordedWithTheReason() {
     World world = acquainted(1);
     world.supervisor(3).failDisk(true);
     world.data(1).kill();

@@ -107,7 +107,7 @@ final class ChangesDuringPauseTest {
   }
 
   @Test
-  void aRestartAfterThePauseIsAnAccidentAgain() {
+  void staleRestartAfterThePauseTriggersAFailover() {
     pauseFor(600_000);
     world.run(500);
     pauseFor(0);

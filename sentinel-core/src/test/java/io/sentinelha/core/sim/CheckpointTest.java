@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** An engine that was saved and loaded is the same engine. */
+/** Checks that an engine restored from a checkpoint behaves exactly like the original. */
 @Slow
 final class CheckpointTest {
 
@@ -26,7 +26,7 @@ final class CheckpointTest {
     return LongStream.rangeClosed(1, 20);
   }
 
-  /** Two failovers with everything that belongs to them; returns what everybody said and when. */
+  /** Runs two failovers with other faults, and returns all events with their times. */
   private static List<String> history(long seed, int exchangeEvery) {
     World world = World.of(seed, 3, 2, SETTINGS);
     List<String> history = new ArrayList<>();
@@ -41,7 +41,7 @@ final class CheckpointTest {
                     : engine);
       }
     }
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     world.data(1).kill();
     world.run(8_000);
@@ -64,7 +64,7 @@ final class CheckpointTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void copiesInItsPlaceDecideTheSame(long seed) {
+  void restoredEnginesDecideTheSame(long seed) {
     List<String> plain = history(seed, 0);
     assertThat(plain).anyMatch(line -> line.contains("+switch-master"));
     assertThat(history(seed, 40)).isEqualTo(plain);
@@ -75,11 +75,11 @@ final class CheckpointTest {
     assertThat(history(5, 1)).isEqualTo(history(5, 0));
   }
 
-  /** What is added to the engine and forgotten in the archive is found here, by name. */
+  /** Names any engine field that the checkpoint codec omits. */
   @Test
-  void everyFieldThatAnEngineHasIsInTheCopy() {
+  void checkpointContainsEveryEngineField() {
     World world = World.of(3, 3, 2, SETTINGS);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     world.data(1).kill();
     Supervisor leader = leader(world);
@@ -91,7 +91,7 @@ final class CheckpointTest {
     for (Twins.Change change : changes) {
       change.make();
       assertThat(Twins.differences(engine, Copies.of(engine, leader.random())))
-          .as("%s is not in the archive", change.field())
+          .as("%s is not in the checkpoint", change.field())
           .isEmpty();
       change.undo();
     }

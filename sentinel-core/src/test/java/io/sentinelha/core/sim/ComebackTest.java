@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A primary that comes back at once without its data, before its replicas have copied the void. */
+/**
+ * Tests a master that restarts quickly without its data, before its replicas resynchronize from it.
+ */
 final class ComebackTest {
 
   private static final PrimarySettings SETTINGS =
@@ -25,7 +27,7 @@ final class ComebackTest {
     World world = World.of(seed, 3, 2, SETTINGS);
     world.replicate(6_000, 3_000, 1_000);
     world.addClient(PRIMARY, true, 20);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(12_000 + seed * 100);
     world.data(1).kill();
     world.run(100);
@@ -34,7 +36,7 @@ final class ComebackTest {
     return world;
   }
 
-  /** A race with replicas that begin to copy after a second at most; some copies take no time. */
+  /** This races with the replicas' full sync, which starts within a second and may be instant. */
   @Test
   void aReplicaThatStillHasTheDataTakesOver() {
     long saved =
@@ -48,7 +50,7 @@ final class ComebackTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aPrimaryThatHasItsDataStaysWhatItIs(long seed) {
+  void masterThatRestartsWithItsDataStaysMaster(long seed) {
     World world = restarted(seed, Start.DATA);
 
     assertThat(world.data(1).isPrimary()).isTrue();
@@ -110,7 +112,7 @@ final class ComebackTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void afterAPowerCutAPrimaryOfEarlierDaysIsNotPreferred(long seed) {
+  void formerMasterIsNotPreferredAfterAPowerCut(long seed) {
     World world = World.of(seed, 3, 2, SETTINGS.withFailoverTimeoutMillis(10_000));
     world.data(2).setPriority(1);
     world.addClient(PRIMARY, true, 100);

@@ -19,7 +19,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A failover as a whole, seed by seed: who is promoted, how soon, and what is said meanwhile. */
+/**
+ * Tests complete failovers over many seeds: which replica is promoted, how soon, and which events
+ * are published.
+ */
 final class FailoverTest {
 
   private static final PrimarySettings SETTINGS =
@@ -31,7 +34,7 @@ final class FailoverTest {
 
   private static World acquainted(long seed, int supervisors, PrimarySettings settings) {
     World world = World.of(seed, supervisors, 2, settings);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
@@ -60,29 +63,29 @@ final class FailoverTest {
     long killed = world.scheduler.now();
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 1_400);
+    world.until("a new master", () -> hasMoved(world), 1_400);
 
     assertThat(promotions(world)).isEqualTo(1);
     assertThat(world.scheduler.now() - killed).isLessThan(1_400);
   }
 
-  /** Its answers to hellos say nothing for it. */
+  /** Its replies to hello messages do not count as heartbeats. */
   @ParameterizedTest
   @MethodSource("seeds")
   void aPrimaryThatCannotSaveIsReplaced(long seed) {
     World world = acquainted(seed);
 
     world.data(1).cannotSave = true;
-    world.until("a new primary", () -> hasMoved(world), 6_000);
+    world.until("a new master", () -> hasMoved(world), 6_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aHangingPrimaryIsReplacedWhenItsSilenceIsDue(long seed) {
+  void hungMasterIsReplacedAfterDownAfter(long seed) {
     World world = acquainted(seed);
 
     world.data(1).pause();
-    world.until("a new primary", () -> hasMoved(world), 1_500);
+    world.until("a new master", () -> hasMoved(world), 1_500);
 
     assertThat(promotions(world)).isEqualTo(1);
   }
@@ -90,9 +93,9 @@ final class FailoverTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @Slow
-  void aPrimaryOfManyReplicasIsReplacedAsSoon(long seed) {
+  void masterWithManyReplicasIsReplacedAsQuickly(long seed) {
     World world = World.of(seed, 3, 1_000, SETTINGS);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
 
     world.data(1).pause();
@@ -109,35 +112,35 @@ final class FailoverTest {
     world.diskUpTo(150);
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 3_000);
+    world.until("a new master", () -> hasMoved(world), 3_000);
     world.run(5_000);
 
     assertThat(promotions(world)).isEqualTo(1);
   }
 
-  /** A tilt lasts longer than the ten patiences for which a replica may be without its link. */
+  /** TILT lasts longer than the ten down-after periods for which a replica's link may be down. */
   @ParameterizedTest
   @MethodSource("seeds")
   @Slow
   void aPrimaryThatDiesDuringATiltIsReplacedAfterIt(long seed) {
     World world = acquainted(seed);
-    world.run(10_000); // Past the start, in which a pause is no tilt.
+    world.run(10_000); // Outlast the startup period, in which a pause does not trigger TILT.
     world.supervisors().forEach(Supervisor::pause);
     world.run(3_000);
     world.supervisors().forEach(Supervisor::resume);
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 33_000);
+    world.until("a new master", () -> hasMoved(world), 33_000);
 
     assertThat(world.supervisors()).allMatch(s -> events(s).contains("+tilt"));
     assertThat(promotions(world)).isEqualTo(1);
   }
 
   @Test
-  void theLeaderSaysWhatItDoesInTheOrderInWhichClientsExpectIt() {
+  void leaderPublishesEventsInTheOrderClientsExpect() {
     World world = acquainted(7);
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
 
     Supervisor leader =
         world.supervisors().stream()
@@ -172,7 +175,7 @@ final class FailoverTest {
   void theFormerPrimaryComesBackAsAReplica(long seed) {
     World world = acquainted(seed);
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
     world.run(5_000);
 
     world.data(1).restart();
@@ -185,11 +188,11 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aFormerPrimaryIsToldOnceAndNotWhileItLoads(long seed) {
+  void formerMasterIsDemotedOnceAndNotWhileLoading(long seed) {
     World world = acquainted(seed);
     DataServer former = world.data(1);
     former.kill();
-    world.until("a new primary", () -> hasMoved(world), 1_400);
+    world.until("a new master", () -> hasMoved(world), 1_400);
     world.run(3_000);
     int before = former.orders;
 
@@ -206,7 +209,7 @@ final class FailoverTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Slow
-  void withoutAReplicaNobodyTriesAgainBeforeThereIsNewsOfOne(long seed) {
+  void failoverIsRarelyRetriedUntilAReplicaReturns(long seed) {
     World world = acquainted(seed);
     world.data(2).kill();
     world.data(3).kill();
@@ -219,10 +222,12 @@ final class FailoverTest {
             .flatMap(i -> events(world.supervisor(i)).stream())
             .filter("+try-failover"::equals)
             .count();
-    assertThat(attempts).isBetween(1L, 12L); // Each at most once in two failover timeouts.
+    // At most once per supervisor in two failover timeouts.
+    assertThat(attempts).isBetween(1L, 12L);
     world.data(2).restart();
     world.data(3).restart();
-    world.until("a new primary", () -> hasMoved(world), 18_000); // The former one is waited for.
+    // Includes the wait for the former master.
+    world.until("a new master", () -> hasMoved(world), 18_000);
   }
 
   @ParameterizedTest
@@ -230,7 +235,7 @@ final class FailoverTest {
   void aPrimaryThatMerelyHungIsDemotedWhenItWakes(long seed) {
     World world = acquainted(seed);
     world.data(1).pause();
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
 
     world.data(1).resume();
     world.until("demoted", () -> !world.data(1).isPrimary(), 5_000);
@@ -238,7 +243,7 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whoeverWasStoppedForAMomentDoubtsItselfFirst(long seed) {
+  void brieflyPausedSupervisorMarksNoNodeDown(long seed) {
     World world = acquainted(seed);
     for (int i = 0; i < 5; i++) {
       world.supervisor(1).pause();
@@ -252,7 +257,7 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whoIsCutOffWithThePrimaryStartsNothingAndFollowsAfterwards(long seed) {
+  void supervisorPartitionedWithTheMasterStartsNoFailoverAndCatchesUp(long seed) {
     World world = acquainted(seed);
     Supervisor alone = world.supervisor(1);
     for (Host other : world.everybody()) {
@@ -272,8 +277,8 @@ final class FailoverTest {
     assertThat(events(alone)).doesNotContain("+try-failover");
 
     world.network.heal();
-    world.until("one primary for all", () -> hasMoved(world), 20_000);
-    world.until("the former primary follows", () -> !world.data(1).isPrimary(), 30_000);
+    world.until("one master for all", () -> hasMoved(world), 20_000);
+    world.until("the former master follows", () -> !world.data(1).isPrimary(), 30_000);
     assertThat(promotions(world)).isEqualTo(1);
   }
 
@@ -293,14 +298,14 @@ final class FailoverTest {
     }
 
     world.data(1).kill();
-    world.until("a new primary", () -> !dead.isEmpty() && hasMoved(world), 15_000);
+    world.until("a new master", () -> !dead.isEmpty() && hasMoved(world), 15_000);
 
     assertThat(dead).hasSize(1);
   }
 
   /**
-   * While a leader still points replicas at the one it promoted, the others may fail over back to
-   * the former primary. Two supervisors then must not name different nodes in one epoch.
+   * While a leader is still reconfiguring replicas, the others may fail back to the former master.
+   * Two supervisors must not then report different masters in one epoch.
    */
   @ParameterizedTest
   @MethodSource("seeds")
@@ -316,7 +321,7 @@ final class FailoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aLateConfirmationDoesNotTakeANewerConfigurationBack(long seed) {
+  void lateConfirmationDoesNotUndoANewerConfiguration(long seed) {
     Supervisor leader = leaderThatHearsOfTheFormerPrimary(seed, "+failover-state-wait-promotion");
     leader.world.run(500);
 
@@ -348,7 +353,7 @@ final class FailoverTest {
   }
 
   @Test
-  void withoutAMajorityNobodyIsPromoted() {
+  void noPromotionWithoutAMajority() {
     World world = acquainted(3);
     world.supervisor(1).kill();
     world.supervisor(2).kill();
@@ -360,7 +365,7 @@ final class FailoverTest {
   }
 
   @Test
-  void aSupervisorThatCannotSaveLeadsNothing() {
+  void supervisorThatCannotSaveDoesNotLead() {
     World world = acquainted(4);
     world.members().forEach(s -> s.failDisk(true));
     world.data(1).kill();
@@ -368,28 +373,28 @@ final class FailoverTest {
     assertThat(promotions(world)).isZero();
 
     world.members().forEach(s -> s.failDisk(false));
-    world.until("a new primary", () -> hasMoved(world), 60_000);
+    world.until("a new master", () -> hasMoved(world), 60_000);
     assertThat(promotions(world)).isEqualTo(1);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aReplicaOfOtherDataIsNotPromotedWhileAFitOneIsThere(long seed) {
+  void eligibleReplicaIsPreferredToOneWithUnrelatedData(long seed) {
     World world = acquainted(seed);
     world.data(2).setPriority(1);
     world.data(2).makeForeign();
     world.run(3_000);
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
 
     assertThat(world.allName(world.data(3))).isTrue();
   }
 
   @Test
-  void aReplicaThatOnlyHasOtherDataIsNotPromotedAtAll() {
+  void replicaWithUnrelatedDataIsNeverPromoted() {
     World world = World.of(5, 3, 1, SETTINGS);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.data(2).makeForeign();
     world.run(3_000);
 
@@ -405,26 +410,26 @@ final class FailoverTest {
   }
 
   @Test
-  void aRefusedConnectionIsEvidenceWhenAskedFor() {
+  void refusedConnectionsShortenDetectionIfConfigured() {
     World world =
         acquainted(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
     long killed = world.scheduler.now();
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 700);
+    world.until("a new master", () -> hasMoved(world), 700);
 
     assertThat(world.scheduler.now() - killed).isBetween(300L, 700L);
   }
 
   @Test
-  void aHangingPrimaryRefusesNothingSoItsPatienceIsTheUsualOne() {
+  void hungMasterIsDetectedAfterTheNormalDownAfter() {
     World world =
         acquainted(6, 3, SETTINGS.withDownAfterMillis(5_000).withRefusedDownAfterMillis(300));
 
     world.data(1).pause();
     world.run(4_000);
     assertThat(world.supervisor(1).primary(PRIMARY).node().isDown()).isFalse();
-    world.until("a new primary", () -> hasMoved(world), 2_500);
+    world.until("a new master", () -> hasMoved(world), 2_500);
   }
 
   @Test
@@ -434,22 +439,22 @@ final class FailoverTest {
 
     world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
     world.supervisor(2).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
 
     assertThat(replies)
         .containsExactly(Reply.OK, new Reply.Refused("INPROG Failover already in progress"));
-    world.until("the former primary follows", () -> !world.data(1).isPrimary(), 5_000);
+    world.until("the former master follows", () -> !world.data(1).isPrimary(), 5_000);
     assertThat(events(world.supervisor(2))).doesNotContain("+odown", "+sdown");
   }
 
   @Test
-  void aServerThatSpoilsTheTransactionIsPromotedWithoutIt() {
+  void serverThatRejectsTheTransactionIsPromotedWithoutOne() {
     World world = acquainted(9);
     world.data(2).refusesTransactions = true;
     world.data(3).refusesTransactions = true;
 
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 3_000);
+    world.until("a new master", () -> hasMoved(world), 3_000);
   }
 
   @ParameterizedTest
@@ -476,7 +481,7 @@ final class FailoverTest {
           });
     }
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 5_000);
+    world.until("a new master", () -> hasMoved(world), 5_000);
     assertThat(whenTold).hasSize(3).containsOnly(guard);
   }
 }

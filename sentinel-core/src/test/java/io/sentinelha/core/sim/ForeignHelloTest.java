@@ -93,7 +93,7 @@ final class ForeignHelloTest {
   }
 
   @Test
-  void theSenderIsNotTrustedForHavingBeenHeardBefore() {
+  void earlierHellosDoNotMakeTheSenderTrusted() {
     publish(world.data(1), hello(OTHER_MASTER, 0));
     world.data(1).kill();
     publish(world.data(2), hello(OTHER_MASTER, 5));

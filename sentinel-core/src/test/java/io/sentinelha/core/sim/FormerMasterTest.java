@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a former master can still cause after a failover, at write-safety none. */
+/** Tests the effects that a former master can have after a failover, at write-safety none. */
 final class FormerMasterTest {
 
   private static final PrimarySettings SETTINGS =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A planned failover under writes, none of which may be lost. */
+/** Tests planned failovers under load, which must lose no acknowledged write. */
 final class HandoverTest {
 
   private static final PrimarySettings SETTINGS =
@@ -41,7 +41,7 @@ final class HandoverTest {
     for (int i = 0; i < WRITERS; i++) {
       world.addClient(PRIMARY, true, WRITE_EVERY_MILLIS);
     }
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
@@ -56,10 +56,10 @@ final class HandoverTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void noAcknowledgedWriteIsLostAndTheGroupServesOn(long seed) {
+  void noAcknowledgedWriteIsLostAndWritesContinue(long seed) {
     World world = busy(seed);
     order(world);
-    world.until("a new primary", () -> hasMoved(world), 2_000);
+    world.until("a new master", () -> hasMoved(world), 2_000);
     int before = acknowledged.size();
     world.run(5_000);
 
@@ -71,10 +71,10 @@ final class HandoverTest {
   }
 
   @Test
-  void whoeverCannotKeepUpIsNotPromotedAndWritesGoOn() {
+  void laggingReplicaIsNotPromotedAndWritesContinue() {
     World world = busy(1);
     world.data(2).setPriority(1);
-    world.run(11_000); // Reported.
+    world.run(11_000); // Wait for the next INFO.
     world.network.cut(world.data(1), world.data(2));
     world.run(100);
     order(world);
@@ -90,23 +90,23 @@ final class HandoverTest {
   }
 
   @Test
-  void withoutAPauseItBeginsAtOnce() {
+  void failoverStartsAtOnceIfWritesAreNotPaused() {
     World world = busy(1);
     List<String> option = List.of("failover-pauses-writes", "no");
     world.supervisor(1).ask(id -> new Event.Set(id, PRIMARY, option), replies::add);
     world.run(100);
     world.supervisor(1).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
     assertThat(world.supervisor(1).isFailingOver(PRIMARY)).isTrue();
-    world.until("a new primary", () -> hasMoved(world), 2_000);
+    world.until("a new master", () -> hasMoved(world), 2_000);
     assertThat(replies).containsExactly(Reply.OK, Reply.OK);
   }
 
   @Test
-  void aPrimaryThatDiesMeanwhileIsFailedOverAsEver() {
+  void masterThatDiesDuringTheHandoverIsFailedOver() {
     World world = busy(2);
     order(world);
     world.data(1).kill();
-    world.until("a new primary", () -> hasMoved(world), 3_000);
+    world.until("a new master", () -> hasMoved(world), 3_000);
 
     assertThat(replies).hasSize(1);
     assertThat(world.data(2).isPrimary() || world.data(3).isPrimary()).isTrue();

@@ -19,7 +19,7 @@ final class LateOrderTest {
   private final DataServer second = group.server(2);
   private final DataServer astray = group.server(3);
 
-  /** Holds up the first order that goes to the replica; returns who gave it. */
+  /** Delays the first role change sent to the replica, and returns its sender. */
   private Member holdUpTheOrder() {
     List<Member> senders = new ArrayList<>();
     world.observe(
@@ -32,16 +32,16 @@ final class LateOrderTest {
             }
           }
         });
-    world.until("it is told to follow the primary", () -> !senders.isEmpty(), 30_000);
+    world.until("it is sent REPLICAOF", () -> !senders.isEmpty(), 30_000);
     return senders.get(0);
   }
 
   @Test
-  void anOrderThatWasHeldUpLetsTheFormerPrimaryConfirmNothing() {
+  void delayedReplicaofDoesNotLetTheFormerMasterAcknowledgeWrites() {
     Term before = astray.participant.state().promised();
     astray.follow(Optional.of(second.address));
     Member sender = holdUpTheOrder();
-    sender.pause(); // Or it would hang up.
+    sender.pause(); // Otherwise it would close the connection.
     world.members().forEach(member -> world.network.cut(member, first));
     world.until(
         "it has promised", () -> astray.participant.state().promised().isAfter(before), 10_000);
@@ -50,7 +50,7 @@ final class LateOrderTest {
     int orders = astray.orders;
 
     world.network.mendWay(sender, astray);
-    world.until("the order arrives", () -> astray.orders > orders, 1_000);
+    world.until("the command arrives", () -> astray.orders > orders, 1_000);
 
     assertThat(astray.follows()).contains(second.address);
     group.writes.assertNoneIsAcknowledgedFor(2_000);
@@ -58,16 +58,16 @@ final class LateOrderTest {
   }
 
   @Test
-  void aFenceOfAnEpochThatNobodyRemembersIsOutbidAtOnce() {
+  void fenceFromAnUnknownEpochIsSupersededAtOnce() {
     PrimarySettings settings = LosslessGroup.SETTINGS.withFailoverTimeoutMillis(180_000);
     World patient = new LosslessGroup(World.of(7, 3, 2, settings)).world;
     patient.servers().forEach(server -> server.participant.isOldRelease = true);
-    patient.until("everybody knows everybody", patient::isAcquainted, 15_000);
+    patient.until("all supervisors know the group", patient::isAcquainted, 15_000);
     DataServer fenced = patient.data(3);
     fenced.follow(Optional.of(patient.data(2).address));
     fenced.fence.obey(new Request.FenceReplica(500, true));
 
-    patient.until("it follows somebody", fenced::isLinked, 40_000);
+    patient.until("it is linked", fenced::isLinked, 40_000);
 
     assertThat(fenced.follows()).contains(patient.data(1).address);
     assertThat(patient.data(1).isPrimary()).isTrue();

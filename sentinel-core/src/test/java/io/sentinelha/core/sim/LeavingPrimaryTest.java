@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server that asks a supervisor for a successor before it stops. */
+/** Tests a master that asks a supervisor for a switchover before it shuts down. */
 final class LeavingPrimaryTest {
 
   private static final PrimarySettings SETTINGS =
@@ -23,7 +23,7 @@ final class LeavingPrimaryTest {
   private final World world = World.of(1, 3, 2, SETTINGS);
 
   private void acquaint() {
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
   }
 
@@ -38,10 +38,10 @@ final class LeavingPrimaryTest {
   }
 
   @Test
-  void theOneThatIsAskedHasAnotherTakeOver() {
+  void onlyTheAddressedSupervisorStartsTheSwitchover() {
     acquaint();
     world.data(1).askToLeave(new Farewell(world.supervisor(2).runId(), PRIMARY));
-    world.until("it leads no more", () -> !world.data(1).isPrimary(), 2_000);
+    world.until("it is demoted", () -> !world.data(1).isPrimary(), 2_000);
     world.run(3_000);
 
     assertThat(events(2)).contains("+switchover", "+elected-leader", "+switch-master");
@@ -49,10 +49,10 @@ final class LeavingPrimaryTest {
     assertThat(events(3)).doesNotContain("+switchover", "+try-failover");
   }
 
-  /** It asks the next one when the first is slow, and both may be at it then. */
+  /** The master asks the next supervisor if the first is slow, so several may act at once. */
   @ParameterizedTest
   @ValueSource(ints = {20, 50, 100, 200, 500, 1_000})
-  void severalThatAreAskedLoseNothing(int between) {
+  void concurrentRequestsLoseNoWrite(int between) {
     for (int i = 0; i < 3; i++) {
       world.addClient(PRIMARY, true, 5);
     }
@@ -80,7 +80,7 @@ final class LeavingPrimaryTest {
   }
 
   @Test
-  void aReplicaThatLeavesIsNoReason() {
+  void requestFromAReplicaIsIgnored() {
     acquaint();
     world.data(2).askToLeave(new Farewell(world.supervisor(2).runId(), PRIMARY));
     world.run(3_000);
@@ -88,7 +88,7 @@ final class LeavingPrimaryTest {
   }
 
   @Test
-  void anotherNameOrAnotherSupervisorIsNoReason() {
+  void requestForAnotherNameOrSupervisorIsIgnored() {
     acquaint();
     world.data(1).askToLeave(new Farewell(world.supervisor(2).runId(), "other"));
     world.data(1).askToLeave(new Farewell("f".repeat(40), PRIMARY));
@@ -97,11 +97,11 @@ final class LeavingPrimaryTest {
   }
 
   @Test
-  void whoCannotHelpSaysWhy() {
+  void impossibleSwitchoverIsLoggedWithTheReason() {
     acquaint();
     world.data(2).setPriority(0);
     world.data(3).setPriority(0);
-    world.run(11_000); // Reported.
+    world.run(11_000); // Wait for the next INFO.
     world.data(1).askToLeave(new Farewell(world.supervisor(2).runId(), PRIMARY));
     world.run(3_000);
     nobodyActs();

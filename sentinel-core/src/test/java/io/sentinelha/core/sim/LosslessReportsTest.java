@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What status, what-if and the history say about a lossless group. */
+/** Tests the status, what-if forecast and failover history of a lossless group. */
 final class LosslessReportsTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);

@@ -51,7 +51,7 @@ final class LosslessTest {
   }
 
   @Test
-  void anEpochThatAServerHasPromisedIsOutbid() {
+  void higherPromisedEpochIsSuperseded() {
     group.start();
 
     third.participant.promise(new Term(500, 1));

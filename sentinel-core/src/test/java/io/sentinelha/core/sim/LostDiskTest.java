@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node of a lossless group loses its disk, and something else goes wrong, too. */
+/** Tests lossless groups in which a server loses its disk in addition to another fault. */
 final class LostDiskTest {
 
   private static final int LAST_WRITE = 4711;
@@ -31,7 +31,7 @@ final class LostDiskTest {
   void settle() {
     world.servers().forEach(server -> server.setGuard(SETTINGS.enforcedGuard()));
     second.setPriority(1);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     first.append(1);
     world.run(11_000);
   }
@@ -42,9 +42,9 @@ final class LostDiskTest {
             .allMatch(s -> s.addressOf(PRIMARY).equals(Optional.of(server.address)));
   }
 
-  /** The first one has written much that nobody confirmed, and no stream names the other's. */
+  /** The first master has many unacknowledged writes, and the two replication IDs are unrelated. */
   @Test
-  void ofTwoFormerPrimariesTheLaterOneTakesOverHoweverFarTheOtherIs() {
+  void laterFormerMasterWinsRegardlessOfOffsets() {
     world.servers().forEach(server -> world.network.cut(first, server));
     IntStream.range(100, 200).forEach(first::append);
     first.kill();
@@ -67,7 +67,7 @@ final class LostDiskTest {
   }
 
   @Test
-  void aReplicaThatHasLostItsDataCannotStandForTheLastWrite() {
+  void replicaThatLostItsDataDoesNotCountTowardTheQuorum() {
     world.network.cut(first, third);
     first.append(LAST_WRITE);
     world.run(100);
@@ -83,7 +83,7 @@ final class LostDiskTest {
     world.until("all have it", () -> third.data().contains(LAST_WRITE), 30_000);
   }
 
-  /** The supervisors cannot know that it confirmed nothing before it lost its disk. */
+  /** The supervisors cannot know that it acknowledged nothing before it lost its disk. */
   @Test
   void aReplicaThatIsStillCopyingDoesNotCountTowardTheQuorum() {
     world.network.cut(first, second);

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All data nodes were down, one after the other, and the last one took writes to the end. */
+/**
+ * Tests recovery after all servers have failed in turn, the last of them with the newest writes.
+ */
 final class MassDeathTest {
 
   private static final PrimarySettings SETTINGS =
@@ -28,14 +30,14 @@ final class MassDeathTest {
 
   @BeforeEach
   void everyNodeDiesWithNewerDataThanTheOneBefore() {
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     oldest = world.data(1);
     oldest.write(LAST_WRITE - 2);
     world.run(1_000);
     oldest.kill();
     world.until(
-        "a new primary", () -> world.allName(world.data(2)) || world.allName(world.data(3)), 9_000);
+        "a new master", () -> world.allName(world.data(2)) || world.allName(world.data(3)), 9_000);
     newest = world.allName(world.data(2)) ? world.data(2) : world.data(3);
     middle = newest == world.data(2) ? world.data(3) : world.data(2);
     world.until("the other follows", middle::isLinked, 9_000);
@@ -48,7 +50,7 @@ final class MassDeathTest {
     world.run(5_000);
   }
 
-  /** Newest, middle and oldest, by their first letters. */
+  /** Restarts the servers in the given order: n for newest, m for middle, o for oldest. */
   private void start(String order, long apart) {
     for (int i = 0; i < order.length(); i++) {
       switch (order.charAt(i)) {
@@ -77,7 +79,7 @@ final class MassDeathTest {
     "nmo, 300", "nom, 300", "mno, 300", "mon, 300", "omn, 300", "onm, 300",
     "mon, 15000", "omn, 15000"
   })
-  void whoHasTheNewestDataWinsInWhateverOrderTheyComeBack(String order, long apart) {
+  void newestDataWinsInAnyRestartOrder(String order, long apart) {
     start(order, apart);
 
     world.until("all have everything", () -> allHave(LAST_WRITE), 30_000);
@@ -86,7 +88,7 @@ final class MassDeathTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"nmo", "nom", "mno", "mon", "omn", "onm"})
-  void soItIsWhenTheSupervisorsWereDownAsWell(String order) {
+  void newestDataWinsWhenTheSupervisorsRestartToo(String order) {
     List<Supervisor> supervisors = world.supervisors();
     supervisors.forEach(Host::kill);
     world.run(5_000);
@@ -99,7 +101,7 @@ final class MassDeathTest {
   }
 
   @Test
-  void itIsNotWaitedForForEver() {
+  void waitForTheNewestServerIsBounded() {
     oldest.restart();
     world.run(4_000);
     middle.restart();
@@ -114,7 +116,7 @@ final class MassDeathTest {
   }
 
   @Test
-  void anOperatorNeedNotWait() {
+  void forcedFailoverSkipsTheWait() {
     middle.restart();
     world.run(5_000);
     assertThat(middle.isPrimary()).isFalse();

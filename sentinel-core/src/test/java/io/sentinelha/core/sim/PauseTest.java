@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** SENTINEL PAUSE and RESUME in a group: no failover but by order, until the time is over. */
+/** Tests SENTINEL PAUSE and RESUME: while paused, only an operator can start a failover. */
 final class PauseTest {
 
   private static final PrimarySettings SETTINGS =
@@ -36,7 +36,7 @@ final class PauseTest {
 
   private static World acquainted(long seed, PrimarySettings settings) {
     World world = World.of(seed, 3, 2, settings);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
     return world;
   }
@@ -62,7 +62,7 @@ final class PauseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aPausedPrimaryThatDiesIsReplacedWhenTheTimeIsOver(long seed) {
+  void deadMasterIsReplacedWhenThePauseExpires(long seed) {
     World world = acquainted(seed, SETTINGS);
     order(world, 1, PAUSE_MILLIS);
     long begin = world.scheduler.now();
@@ -77,7 +77,7 @@ final class PauseTest {
           .contains("+failover-paused", "+odown", "+failover-held-back")
           .doesNotContain("+try-failover", "-failover-paused");
     }
-    world.until("a new primary", () -> promotions(world) == 1, 5_000);
+    world.until("a new master", () -> promotions(world) == 1, 5_000);
     assertThat(world.scheduler.now() - begin).isGreaterThanOrEqualTo(PAUSE_MILLIS - 500);
     assertThat(events(world, 2)).contains("-failover-paused");
 
@@ -91,7 +91,7 @@ final class PauseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void anySupervisorEndsItForAll(long seed) {
+  void resumeOnAnySupervisorAppliesToAll(long seed) {
     World world = acquainted(seed, SETTINGS);
     order(world, 1, PAUSE_MILLIS);
     world.data(1).kill();
@@ -101,11 +101,11 @@ final class PauseTest {
     order(world, 3, 0);
 
     assertThat(replies.get(1)).isEqualTo(new Reply.Told("Resumed at 3 of 3 supervisors"));
-    world.until("a new primary", () -> promotions(world) == 1, 1_000);
+    world.until("a new master", () -> promotions(world) == 1, 1_000);
   }
 
   @Test
-  void whoWasAwayLearnsOfThePauseAndOfItsEnd() {
+  void restartedSupervisorLearnsOfPauseAndResume() {
     World world = acquainted(1, SETTINGS);
     world.supervisor(3).kill();
     world.run(2_000);
@@ -129,7 +129,7 @@ final class PauseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void ordersAreCarriedOutMeanwhile(long seed) {
+  void operatorCommandsStillWorkDuringThePause(long seed) {
     World world = acquainted(seed, SETTINGS);
     order(world, 1, 10 * PAUSE_MILLIS);
 
@@ -142,11 +142,11 @@ final class PauseTest {
     world.run(5_000);
 
     world.supervisor(3).ask(id -> new Event.ForceFailover(id, PRIMARY), replies::add);
-    world.until("a new primary", () -> promotions(world) == 2, 5_000);
+    world.until("a new master", () -> promotions(world) == 2, 5_000);
   }
 
   @Test
-  void aPrimaryThatStopsMeanwhileIsToStayThePrimary() {
+  void shutdownHandoverIsRejectedDuringThePause() {
     World world = acquainted(1, SETTINGS);
     order(world, 1, 10 * PAUSE_MILLIS);
     world.data(1).askToLeave(new Farewell(world.supervisor(2).runId(), PRIMARY));
@@ -161,7 +161,7 @@ final class PauseTest {
     order(world, 1, PAUSE_MILLIS);
     assertThat(forecast(world)).isEqualTo(Forecast.Outcome.PAUSED);
 
-    world.run(PAUSE_MILLIS - 1_000); // It will be over when the silence is long enough.
+    world.run(PAUSE_MILLIS - 1_000); // The pause will end before down-after expires.
     assertThat(isPaused(world, 1)).isTrue();
     assertThat(forecast(world)).isEqualTo(Forecast.Outcome.PROMOTION);
   }
@@ -189,10 +189,10 @@ final class PauseTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void afterAFailoverTheNextOneWaits(long seed) {
+  void cooldownDelaysTheNextFailover(long seed) {
     World world = acquainted(seed, SETTINGS.withFailoverCooldownMillis(PAUSE_MILLIS));
     world.data(1).kill();
-    world.until("a new primary", () -> promotions(world) == 1, 3_000);
+    world.until("a new master", () -> promotions(world) == 1, 3_000);
     world.run(3_000);
     DataServer second = world.data(2).promotions == 1 ? world.data(2) : world.data(3);
     world.data(1).restart();
@@ -201,6 +201,6 @@ final class PauseTest {
     second.kill();
     world.run(PAUSE_MILLIS / 2 - 1_000);
     assertThat(promotions(world)).isEqualTo(1);
-    world.until("the next primary", () -> promotions(world) == 2, PAUSE_MILLIS / 2 + 2_000);
+    world.until("the next master", () -> promotions(world) == 2, PAUSE_MILLIS / 2 + 2_000);
   }
 }

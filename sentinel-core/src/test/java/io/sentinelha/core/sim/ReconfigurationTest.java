@@ -7,23 +7,23 @@ import io.sentinelha.core.engine.PrimarySettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What may happen between a promotion and the end of its failover. */
+/** Tests events between a promotion and the end of its failover. */
 final class ReconfigurationTest {
 
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(5_000);
 
-  /** A group whose leader waits for a replica that hangs, the new primary being known. */
+  /** A group whose leader has announced the new master and is waiting for a hung replica. */
   private static World waiting(int supervisors, PrimarySettings settings) {
     World world = World.of(11, supervisors, 2, settings);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     world.data(2).setPriority(1);
     world.run(11_000);
     world.data(3).pause();
     world.supervisor(1).ask(id -> new Event.ForceFailover(id, World.PRIMARY), reply -> {});
     world.until("promoted", () -> world.data(2).isPrimary(), 5_000);
-    world.until("its leader says so", () -> names(world, world.data(2)), 5_000);
+    world.until("the leader announces it", () -> names(world, world.data(2)), 5_000);
     return world;
   }
 
@@ -50,6 +50,6 @@ final class ReconfigurationTest {
     world.data(3).resume();
 
     world.until(
-        "another primary", () -> world.data(1).isPrimary() || world.data(3).isPrimary(), 20_000);
+        "another master", () -> world.data(1).isPrimary() || world.data(3).isPrimary(), 20_000);
   }
 }

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each supervisor of a group that failed over is replayed by itself, from its recording. */
+/**
+ * Records each supervisor during simulated failovers, and checks that its replay decides the same.
+ */
 @Slow
 final class RecordedWorldTest {
 
@@ -34,7 +36,7 @@ final class RecordedWorldTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void everySupervisorDecidesTheSameOnceMore(long seed) throws IOException {
+  void replayReproducesEverySupervisorsDecisions(long seed) throws IOException {
     World world = World.of(seed, 3, 2, SETTINGS);
     List<Recorder> recorders = new ArrayList<>();
     for (Supervisor supervisor : world.supervisors()) {
@@ -43,7 +45,7 @@ final class RecordedWorldTest {
       recorders.add(recorder);
       supervisor.recordWith(recorder);
     }
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     world.data(1).kill();
     world.run(5_000);

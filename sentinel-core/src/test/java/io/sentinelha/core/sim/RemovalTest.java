@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR. */
+/** Tests SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR. */
 final class RemovalTest {
 
   private static World group(int supervisors) {

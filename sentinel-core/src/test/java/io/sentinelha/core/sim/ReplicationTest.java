@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The model data nodes behave as Redis does where a failover depends on it. */
+/** Checks that the simulated servers behave like Redis wherever a failover depends on it. */
 final class ReplicationTest {
 
   private final World world = new World(1);
@@ -46,7 +46,7 @@ final class ReplicationTest {
   }
 
   @Test
-  void aReplicaTakesNoWrites() {
+  void replicaRejectsWrites() {
     assertThat(world.data(2).write(world.newWrite())).isEqualTo(Outcome.READONLY);
   }
 
@@ -111,7 +111,7 @@ final class ReplicationTest {
   }
 
   @Test
-  void aReplicaThatNeverReachedItsPrimarySaysSo() {
+  void replicaThatNeverConnectedReportsMinusOne() {
     world.isolate(world.data(2));
     world.data(2).kill();
     world.data(2).restart();

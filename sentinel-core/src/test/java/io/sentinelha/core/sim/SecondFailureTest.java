@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The primary of a lossless group dies, and so does its successor before all follow it. */
+/**
+ * Tests a lossless group whose master fails, and whose new master fails too before all servers
+ * replicate from it.
+ */
 final class SecondFailureTest {
 
   private static final int LAST_OF_THE_FIRST = 4711;
@@ -27,7 +30,7 @@ final class SecondFailureTest {
 
   private World world = bundled(3, 2);
 
-  /** Every server has sync-replicas in its file. */
+  /** Every server has {@code sync-replicas} in its configuration. */
   private static World bundled(int supervisors, int replicas) {
     World made = World.of(7, supervisors, replicas, SETTINGS);
     made.servers().forEach(server -> server.setGuard(SETTINGS.enforcedGuard()));
@@ -46,10 +49,10 @@ final class SecondFailureTest {
     return world.data(3);
   }
 
-  /** It leaves writes behind that nobody has confirmed. */
+  /** The first master dies with unacknowledged writes. */
   private void theFirstDies() {
     second().setPriority(1);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(11_000);
     first().append(LAST_OF_THE_FIRST);
     world.run(100);
@@ -65,7 +68,7 @@ final class SecondFailureTest {
   private void theThirdFollowsTheSecond() {
     world.until("the third follows", third()::isLinked, 5_000);
     second().append(LAST_OF_THE_SECOND);
-    world.run(11_000); // Everybody has its report.
+    world.run(11_000); // Wait until all supervisors have its INFO.
   }
 
   private boolean isNamed(DataServer server) {
@@ -116,10 +119,10 @@ final class SecondFailureTest {
   }
 
   @Test
-  void theFirstPrimaryTakesOverAgainIfNobodyElseHasItsLastWrites() {
+  void firstMasterTakesOverAgainIfOnlyItHasTheLastWrites() {
     world.network.cut(second(), third());
     second().setPriority(1);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(5_000);
     world.network.cut(first(), third());
     first().append(LAST_OF_THE_FIRST);
@@ -147,26 +150,28 @@ final class SecondFailureTest {
     second().restart(with);
     assertThat(second().data().contains(LAST_OF_THE_FIRST)).isFalse();
     second().setGuard(Guard.OFF.withSyncReplicas(1));
-    second().append(1); // A client's write that is never confirmed.
+    second().append(1); // A write that is never acknowledged.
 
     first().restart();
 
     assertTakesOver(first(), LAST_OF_THE_FIRST);
   }
 
-  /** The supervisors hear of the refusal, but never of what the successor came back with. */
+  /**
+   * The supervisors see the rejected sync, but never the data that the successor restarted with.
+   */
   @Test
   void aRefusalOfTheFirstPrimaryDoesNotOutrankLaterWrites() {
     world.addClient(PRIMARY, true, 200);
     second().setPriority(1);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     world.network.cut(first(), second());
     world.supervisors().forEach(s -> world.network.cut(first(), s));
     world.network.cut(first(), third());
     world.until("all name the second", () -> isNamed(second()), 8_000);
     world.supervisors().forEach(s -> world.network.mend(first(), s));
-    world.until("the first is told", () -> !first().isPrimary(), 20_000);
+    world.until("the first is demoted", () -> !first().isPrimary(), 20_000);
     theThirdFollowsTheSecond();
 
     world.supervisors().forEach(s -> world.network.cut(second(), s));
@@ -180,7 +185,9 @@ final class SecondFailureTest {
     assertThat(first().promotions).isZero();
   }
 
-  /** The first primary is still fenced then, so that somebody would affirm the second. */
+  /**
+   * The first master is still fenced, so a supervisor could try to confirm the second as master.
+   */
   @Test
   void aSuccessorWithAnOldFileStaysDownWhenTheLeaderDiesAfterThePromotion() {
     theFirstDies();
@@ -212,12 +219,14 @@ final class SecondFailureTest {
     assertTakesOver(third(), LAST_OF_THE_SECOND);
   }
 
-  /** Replicas that were fenced before it came back never refuse it; only their data tell. */
+  /**
+   * Replicas that were fenced before it restarted never reject it; only their data shows the loss.
+   */
   @Test
   void aPrimaryWithAnOldFileIsNotAffirmedWhileAReplicaIsWaitedFor() {
     world = bundled(5, 3);
     second().setPriority(1);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(11_000);
     first().append(LAST_OF_THE_FIRST);
     world.run(100);

@@ -6,14 +6,14 @@ import io.sentinelha.core.engine.PrimarySettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A vote is saved before it is given, however long that takes. */
+/** Tests failovers on disks so slow that saving a vote takes seconds. */
 final class SlowDisksTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1200", "2, 1200", "3, 1200", "4, 2500", "5, 2500"})
-  void aDeadPrimaryIsReplacedAllTheSame(long seed, long saveMillis) {
+  void deadMasterIsReplacedDespiteSlowSaves(long seed, long saveMillis) {
     World world = World.of(seed, 3, 2, PrimarySettings.defaults(2).withDownAfterMillis(5_000));
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(11_000);
     world.supervisors().forEach(supervisor -> supervisor.delayDisk(saveMillis));
     world.data(1).kill();

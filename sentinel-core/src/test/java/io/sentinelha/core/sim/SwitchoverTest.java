@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** SENTINEL SWITCHOVER under writes: all are kept, or everything stays as it was. */
+/** Tests SENTINEL SWITCHOVER under load: it either keeps every write or changes nothing. */
 final class SwitchoverTest {
 
   private static final PrimarySettings SETTINGS =
@@ -31,7 +31,7 @@ final class SwitchoverTest {
   private static final long TIMEOUT_MILLIS = 2_000;
   private static final long FAULT_MILLIS = 5_000;
 
-  /** Too short to be noticed as a jump of the clock. */
+  /** Too short to trigger TILT. */
   private static final long STALL_MILLIS = 1_500;
 
   private static final int WRITERS = 3;
@@ -51,7 +51,7 @@ final class SwitchoverTest {
     for (int i = 0; i < WRITERS; i++) {
       world.addClient(PRIMARY, true, WRITE_EVERY_MILLIS);
     }
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000 + seed % 1_000);
     lastWrite = world.scheduler.now();
     world.observe(
@@ -82,7 +82,7 @@ final class SwitchoverTest {
     World world = busy(seed);
     DataServer wanted = world.data(2 + (int) (seed % 2));
     order(world, Optional.of(wanted.address));
-    world.until("it is the primary", () -> world.allName(wanted), 2_000);
+    world.until("it is the master", () -> world.allName(wanted), 2_000);
     world.run(3_000);
 
     assertThat(replies).containsExactly(Reply.OK);
@@ -94,11 +94,11 @@ final class SwitchoverTest {
     assertThat(events(world)).contains("+switchover", "+elected-leader", "+switch-master");
   }
 
-  /** Then nothing is left to do once the former primary is told. */
+  /** Nothing remains to be reconfigured once the former master is demoted. */
   @Test
-  void withOneReplicaTheEndIsToldToo() {
+  void switchoverWithOneReplicaIsAnswered() {
     World world = World.of(1, 3, 1, SETTINGS);
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
     world.run(3_000);
     order(world, Optional.empty());
     world.run(5_000);
@@ -126,7 +126,7 @@ final class SwitchoverTest {
   }
 
   @Test
-  void aMasterThatDiedMeanwhileIsNotSaidToTakeWrites() {
+  void abortDoesNotClaimThatADeadMasterAcceptsWrites() {
     World world = busy(1);
     world.supervisor(2).pause();
     world.supervisor(3).pause();
@@ -139,11 +139,11 @@ final class SwitchoverTest {
   }
 
   @Test
-  void whatCannotBePromotedIsRefusedAtOnce() {
+  void ineligibleTargetIsRejectedAtOnce() {
     World world = busy(1);
     order(world, Optional.of(world.data(1).address));
     world.data(2).setPriority(0);
-    world.run(11_000); // Reported.
+    world.run(11_000); // Wait for the next INFO.
     order(world, Optional.of(world.data(2).address));
     world.run(100);
 
@@ -152,7 +152,7 @@ final class SwitchoverTest {
   }
 
   @Test
-  void whoWaitsIsToldWhenThePrimaryIsWatchedNoMore() {
+  void pendingRequestIsAnsweredWhenTheMasterIsRemoved() {
     World world = busy(1);
     order(world, Optional.empty());
     world.supervisor(1).ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
@@ -161,10 +161,10 @@ final class SwitchoverTest {
     assertThat(replies.get(0).toString()).contains("not watched any more");
   }
 
-  /** The leader still waits for the replicas to follow when the others replace the new primary. */
+  /** The leader is still reconfiguring replicas when the others replace the new master. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void aTargetThatDiesAtOnceHasBeenThePrimary(long seed) {
+  void targetThatDiesRightAfterPromotionIsRecordedAsAMaster(long seed) {
     World world = busy(seed);
     DataServer target = world.data(2);
     world.network.cut(world.data(3), target);
@@ -184,7 +184,7 @@ final class SwitchoverTest {
     assertThat(last.values())
         .filteredOn(account -> account.from().equals(target.address))
         .flatExtracting(account -> account.loss().stream().toList())
-        .as("nobody has heard the target's last word")
+        .as("the target's final offset is unknown")
         .isNotEmpty()
         .noneMatch(Account.Loss::isExact);
   }
@@ -237,11 +237,13 @@ final class SwitchoverTest {
     }
   }
 
-  /** Each millisecond until the old primary follows has its fault, and each fifth behind that. */
+  /**
+   * Injects the fault at every millisecond until the old master is demoted, then at every fifth.
+   */
   @ParameterizedTest
   @EnumSource(Fault.class)
   @Slow
-  void whateverFailsWhenever(Fault fault) {
+  void switchoverSurvivesEveryFaultAtEveryStep(Fault fault) {
     for (int moment = 0; moment < 120; moment += moment < 40 ? 1 : 5) {
       acknowledged.clear();
       replies.clear();
@@ -258,14 +260,14 @@ final class SwitchoverTest {
       String when = fault + " after " + moment + " ms";
       assertThat(primaries(world)).as(when).hasSize(1);
       assertThat(world.scheduler.now() - lastWrite).as(when).isLessThan(100);
-      // A target that fails behind its promotion is a failed primary: that takes a failover.
+      // A target that fails after its promotion is a failed master, which needs a full failover.
       if (!wasPromoted || (fault != Fault.TARGET_DIES && fault != Fault.TARGET_HANGS)) {
         assertThat(longestPause).as(when).isLessThanOrEqualTo(TIMEOUT_MILLIS);
       }
       if (fault != Fault.LEADER_DIES && fault != Fault.LEADER_RESTARTS) {
         assertThat(replies).as(when).hasSize(1);
       }
-      // Until writes pause, a primary that dies takes along what no replica has yet.
+      // If the master dies before writes are paused, its unreplicated writes are lost.
       if (fault != Fault.PRIMARY_DIES || wasPromoted) {
         BitSet kept = new BitSet();
         primaries(world).get(0).data().mark(kept);

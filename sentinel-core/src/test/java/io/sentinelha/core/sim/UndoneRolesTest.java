@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Supervisors that know different things give orders that contradict each other. */
+/** Tests recovery from conflicting role changes by supervisors or operators. */
 final class UndoneRolesTest {
 
   private static final PrimarySettings SETTINGS =
@@ -27,8 +27,8 @@ final class UndoneRolesTest {
 
   private static World acquainted(long seed, int supervisors, int replicas, int quorum) {
     World world = World.of(seed, supervisors, replicas, SETTINGS.withQuorum(quorum));
-    world.until("everybody knows everybody", world::isAcquainted, 15_000);
-    world.run(11_000); // Everybody has reported since.
+    world.until("all supervisors know the group", world::isAcquainted, 15_000);
+    world.run(11_000); // Wait for INFO from all servers.
     return world;
   }
 
@@ -45,22 +45,22 @@ final class UndoneRolesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void twoThatFollowEachOtherDoNotStayLikeThat(long seed) {
+  void replicationCycleIsBroken(long seed) {
     World world = acquainted(seed, 3, 1, 2);
-    world.data(2).setPriority(0); // So nobody can take the primary's place.
+    world.data(2).setPriority(0); // So that no replica is eligible.
     world.run(11_000);
 
     world.data(1).follow(Optional.of(world.data(2).address));
 
-    world.until("the primary has its role back", () -> world.data(1).isPrimary(), 40_000);
+    world.until("the master has its role back", () -> world.data(1).isPrimary(), 40_000);
     assertThat(said(world, "+restore-master")).isTrue();
     world.until("all agree", () -> isWell(world), 5_000);
   }
 
-  /** Somebody gives the address that the primary had before the last failover. */
+  /** An operator configures the address that the master had before the last failover. */
   @ParameterizedTest
   @MethodSource("seeds")
-  void aReplicaThatIsWatchedAsIfItWereThePrimaryStaysOne(long seed) {
+  void replicaMonitoredAsAMasterIsNotPromoted(long seed) {
     World world = acquainted(seed, 1, 2, 1);
     Supervisor supervisor = world.supervisor(1);
     supervisor.ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
@@ -74,7 +74,7 @@ final class UndoneRolesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void norIsAReplicaOfThatReplicaPromoted(long seed) {
+  void subReplicaOfAReplicaMonitoredAsAMasterIsNotPromoted(long seed) {
     World world = World.of(seed, 0, 2, SETTINGS);
     world.data(3).follow(Optional.of(world.data(2).address));
     world.run(5_000);
@@ -112,7 +112,7 @@ final class UndoneRolesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whoeverVotedWaitsForTheOutcomeBeforeItMendsARole(long seed) {
+  void voterWaitsForTheOutcomeBeforeCorrectingARole(long seed) {
     World world = acquainted(seed, 1, 2, 1);
     world.data(2).follow(Optional.empty());
     world.run(7_000);
@@ -125,12 +125,12 @@ final class UndoneRolesTest {
 
     world.run(7_500);
     assertThat(world.data(2).isPrimary()).isTrue();
-    world.until("the claim is mended after all", () -> !world.data(2).isPrimary(), 15_000);
+    world.until("the role is corrected", () -> !world.data(2).isPrimary(), 15_000);
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whoIsMadeAReplicaOfADeadServerGetsItsRoleBack(long seed) {
+  void masterPointedAtADeadServerIsRestored(long seed) {
     World world = acquainted(seed, 3, 2, 2);
     world.data(1).kill();
     world.until(
@@ -150,7 +150,7 @@ final class UndoneRolesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void whoCannotBeGivenItsRoleBackIsReplaced(long seed) {
+  void masterThatCannotBeRestoredIsReplaced(long seed) {
     World world = acquainted(seed, 3, 2, 2);
     DataServer primary = world.data(1);
     primary.refusesTransactions = true;
@@ -188,7 +188,7 @@ final class UndoneRolesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void nobodyIsPointedAtAPrimaryWhosePromotionWasUndone(long seed) {
+  void noServerIsPointedAtAMasterWhosePromotionWasUndone(long seed) {
     World world = acquainted(seed, 3, 2, 2);
     List<Supervisor> leaders = new ArrayList<>();
     for (Supervisor s : world.supervisors()) {
@@ -213,9 +213,9 @@ final class UndoneRolesTest {
     world.run(1_500);
     leaders.get(0).failDisk(false);
 
-    world.until("the leader says so", () -> said(world, "+failover-end-undone"), 5_000);
+    world.until("the leader announces it", () -> said(world, "+failover-end-undone"), 5_000);
     assertThat(world.data(1).isPrimary()).isTrue();
-    world.until("all is well again", () -> isWell(world), 60_000);
+    world.until("the group has converged", () -> isWell(world), 60_000);
     assertThat(leaders.get(0).primary(PRIMARY).isFailingOver()).isFalse();
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When supervisors start a view change, and how they recover from one that was interrupted. */
+/** Tests when supervisors start a view change, and how they recover from an interrupted one. */
 final class ViewChangeScenarioTest {
 
   private final LosslessGroup group = LosslessGroup.of(3);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a supervisor says would happen is what then happens. */
+/** Checks that what-if forecasts match the failovers that then happen. */
 final class WhatIfTest {
 
   private static final PrimarySettings SETTINGS =
@@ -39,7 +39,7 @@ final class WhatIfTest {
 
   private static World acquainted(long seed, int supervisors, int replicas, int quorum) {
     World world = World.of(seed, supervisors, replicas, SETTINGS.withQuorum(quorum));
-    world.until("everybody knows everybody", world::isAcquainted, 20_000);
+    world.until("all supervisors know the group", world::isAcquainted, 20_000);
     world.run(3_000);
     return world;
   }
@@ -57,7 +57,7 @@ final class WhatIfTest {
     return supervisor.notices.stream().map(Notice::event).anyMatch(event::equals);
   }
 
-  /** Priorities, lags, broken links, foreign data, deaths, partitions: whatever the seed says. */
+  /** A random group with priorities, lag, broken links, unrelated data, crashes and partitions. */
   private static World topology(long seed) {
     SplittableRandom random = new SplittableRandom(seed * 7_919);
     int supervisors = 3 + random.nextInt(3);
@@ -70,14 +70,13 @@ final class WhatIfTest {
     for (DataServer replica : all) {
       replica.setPriority(List.of(0, 50, 100, 100, 100).get(random.nextInt(5)));
       if (random.nextInt(8) == 0) {
-        world.network.cut(
-            replica, world.data(1)); // For longer than a replica may be without its link.
+        world.network.cut(replica, world.data(1)); // For longer than the link may be down.
       }
     }
     world.run(14_000);
     for (DataServer replica : all) {
       hurt(world, replica, random);
-      world.run(random.nextInt(400)); // So that what is broken now breaks at different offsets.
+      world.run(random.nextInt(400)); // So that replicas fail at different offsets.
     }
     for (Supervisor supervisor : world.supervisors().subList(1, supervisors)) {
       if (random.nextInt(4) == 0) {
@@ -86,7 +85,7 @@ final class WhatIfTest {
         world.network.cut(supervisor, world.supervisor(1));
       }
     }
-    world.run(5_500 + random.nextInt(2_000)); // Until it was noticed and reported.
+    world.run(5_500 + random.nextInt(2_000)); // Until the supervisors have noticed.
     return world;
   }
 
@@ -100,7 +99,7 @@ final class WhatIfTest {
         replica.kill();
         world.network.cut(replica, world.data(1));
         world.run(200);
-        replica.restart(); // It holds the data, but has not met its primary since.
+        replica.restart(); // It has the data but has not reconnected to its master.
       }
       case 6 -> world.supervisors().forEach(s -> world.network.cut(replica, s));
       case 7 -> world.network.cut(replica, world.supervisor(1 + random.nextInt(3)));
@@ -111,14 +110,14 @@ final class WhatIfTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Slow
-  void whatIsForetoldHappens(long seed) {
+  void forecastMatchesTheActualFailover(long seed) {
     World world = topology(seed);
     Map<Supervisor, Forecast> foretold = new LinkedHashMap<>();
     world.supervisors().stream()
         .filter(Host::isRunning)
         .forEach(s -> foretold.put(s, forecast(world, s)));
 
-    // What a dead primary's place may be given to need not be fit for that of one that hangs.
+    // A replica that may replace a dead master is not always eligible to replace a hung one.
     boolean returned = world.servers().stream().anyMatch(s -> s.info().linkDownSeconds() < 0);
     if (seed % 2 == 0 || returned) {
       world.data(1).kill();
@@ -140,7 +139,7 @@ final class WhatIfTest {
               .findFirst()
               .orElseThrow();
       assertThat(said.headline())
-          .as("foretold %s, decided %s", said.replicas(), leader.get().accounts)
+          .as("forecast %s, decided %s", said.replicas(), leader.get().accounts)
           .isEqualTo("would be failed over to " + promoted);
     } else {
       foretold.forEach(WhatIfTest::assertHasFailedAsForetold);
@@ -161,9 +160,9 @@ final class WhatIfTest {
     }
   }
 
-  /** The topologies are of no use if they all end in the same way. */
+  /** The random topologies are useful only if they cover all outcomes. */
   @Test
-  void theTopologiesAreOfEveryKind() {
+  void randomTopologiesCoverAllOutcomes() {
     Map<Outcome, Long> outcomes =
         LongStream.rangeClosed(1, 100)
             .mapToObj(WhatIfTest::topology)
@@ -177,7 +176,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void everyReplicaIsToldWhyItWouldNotBeTaken() {
+  void forecastGivesAReasonForEveryRejectedReplica() {
     World world = acquainted(1, 3, 8, 2);
     world.data(2).setPriority(0);
     world.data(3).kill();
@@ -202,7 +201,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void theFiguresAreThoseOfTheGroup() {
+  void forecastCountsVotesAndVoters() {
     World world = acquainted(2, 5, 2, 3);
     world.supervisor(5).kill();
     world.run(2_000);
@@ -220,7 +219,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void aQuorumThatCannotAgreeIsNamed() {
+  void unreachableQuorumIsReported() {
     World world = acquainted(3, 3, 2, 3);
     world.supervisor(2).kill();
     world.run(2_000);
@@ -230,12 +229,12 @@ final class WhatIfTest {
   }
 
   @Test
-  void whoCannotSaveIsCountedByNobody() {
+  void supervisorThatCannotSaveDoesNotCountAsAVoter() {
     World world = acquainted(5, 3, 1, 2);
     List<Supervisor> full = List.of(world.supervisor(1), world.supervisor(2));
     full.forEach(s -> s.failDisk(true));
     full.forEach(s -> s.ask(Event.FlushConfig::new, reply -> {}));
-    world.run(11_000); // By then everybody was asked.
+    world.run(11_000); // Wait for INFO from all peers.
 
     for (Supervisor s : world.supervisors()) {
       assertThat(s.view().checkQuorum(s.primary(PRIMARY)).usable()).isEqualTo(1);
@@ -247,7 +246,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void aMajorityThatIsMissingIsNamed() {
+  void missingMajorityIsReported() {
     World world = acquainted(4, 3, 2, 1);
     world.supervisor(2).kill();
     world.supervisor(3).kill();
@@ -260,7 +259,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void aDiskThatTakesNothingIsNamed() {
+  void failingDiskIsReported() {
     World world = acquainted(5, 3, 2, 2);
     world.supervisor(1).failDisk(true);
     world.supervisor(1).ask(Event.FlushConfig::new, reply -> {});
@@ -270,7 +269,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void aTiltDelaysAndIsTold() {
+  void tiltDelayIsReported() {
     World world = acquainted(6, 3, 2, 2);
     world.run(10_000);
     world.supervisor(1).pause();
@@ -284,11 +283,11 @@ final class WhatIfTest {
   }
 
   @Test
-  void aFailoverThatIsUnderWayIsNotForetold() {
+  void failoverInProgressIsReportedInsteadOfAForecast() {
     World world = acquainted(7, 3, 2, 2);
     world.data(1).kill();
     world.until(
-        "somebody leads",
+        "a failover starts",
         () -> world.supervisors().stream().anyMatch(s -> s.primary(PRIMARY).isFailingOver()),
         5_000);
     Supervisor leader =
@@ -301,18 +300,18 @@ final class WhatIfTest {
   }
 
   @Test
-  void aPrimaryThatIsNotWatchedHasNoFuture() {
+  void unknownMasterHasNoForecast() {
     World world = acquainted(8, 3, 1, 2);
     assertThat(WhatIf.of(world.supervisor(1).view(), "nosuch", world.scheduler.now())).isEmpty();
   }
 
-  /** The work does not grow with the patience: a day of silence is jumped over. */
+  /** The forecast skips idle time, so a down-after of one day costs no more than a short one. */
   @Test
-  void aPatientSupervisorIsAnsweredAsSoonAsAnImpatientOne() {
+  void longDownAfterDoesNotSlowTheForecast() {
     World world =
         World.of(
             9, 3, 2, SETTINGS.withDownAfterMillis(86_400_000).withFailoverTimeoutMillis(1_000));
-    world.until("everybody knows everybody", world::isAcquainted, 20_000);
+    world.until("all supervisors know the group", world::isAcquainted, 20_000);
     world.run(12_000);
 
     assertThat(forecast(world, world.supervisor(1)).isFailover()).isTrue();
@@ -350,7 +349,7 @@ final class WhatIfTest {
   }
 
   @Test
-  void aReplicaThatHasFollowedIsFitAfterAStartFromAFileWithoutHistory() {
+  void knownReplicaStaysEligibleAfterRestartingWithoutAReplicationId() {
     World world = World.of(1, 3, 1, SETTINGS);
     world.addClient(PRIMARY, true, 100);
     world.run(25_000);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What supervisors report about zones, and what they forecast for the loss of one. */
+/** Tests what supervisors report about zones, and their forecasts for the loss of a zone. */
 final class ZoneLossTest {
 
   @ParameterizedTest
@@ -69,7 +69,7 @@ final class ZoneLossTest {
   }
 
   @Test
-  void theZoneInInfoGoesBeforeTheConfiguredOne() throws IOException {
+  void zoneInInfoOverridesTheConfiguredOne() throws IOException {
     ZonedGroup group =
         new ZonedGroup("a--", "ab-", false)
             .set("node-zones", "10.0.0.1:6379=x,10.0.0.2:6379=y,10.0.1.3:26379=z");

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Which replica zone-policy promotes. Server 2 shares the master's zone; 3 has a better priority.
+ * Tests which replica {@code zone-policy} promotes. Server 2 is in the master's zone, and server 3
+ * has a better priority.
  */
 final class ZonePolicyTest {
 
@@ -33,7 +34,7 @@ final class ZonePolicyTest {
 
   @ParameterizedTest
   @CsvSource({"none, false, 3", "prefer, false, 2", "require, false, 2", "prefer, true, 2"})
-  void theZoneGoesBeforeThePriorityAsForecast(String policy, boolean isLossless, int promoted) {
+  void zoneOutranksPriorityAsForecast(String policy, boolean isLossless, int promoted) {
     ZonedGroup group = group(policy, isLossless);
     assertThat(whatIf(group).promoted()).contains(group.server(promoted).address);
 

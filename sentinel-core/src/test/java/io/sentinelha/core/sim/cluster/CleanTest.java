@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who stays away is removed, by those who may. */
+/** Tests autoclean: a majority removes members that stay down. */
 final class CleanTest {
 
   private static final Rules CLEANING = new Rules(false, 1, 1_000, 2_000, 20_000, 3);
@@ -23,7 +23,7 @@ final class CleanTest {
   private final ClusterWorld world = scene.world;
 
   @Test
-  void c1C2WhoStaysDownIsRemovedButNotBelowThree() {
+  void deadMemberIsRemovedButNotBelowThreeMembers() {
     List<Node> n = scene.joined(4, CLEANING);
     n.get(3).stop();
     world.run(18_000);
@@ -36,7 +36,7 @@ final class CleanTest {
   }
 
   @Test
-  void c3WhereItIsOffNobodyIsRemoved() {
+  void noMemberIsRemovedWhileAutocleanIsOff() {
     List<Node> n = scene.joined(4, MANUAL);
     n.get(3).stop();
     world.run(1_000_000);
@@ -44,7 +44,7 @@ final class CleanTest {
   }
 
   @Test
-  void c4OnlyTheMajorityRemovesAndTheOthersComeBack() {
+  void onlyTheMajorityRemovesMembersAndTheyRejoin() {
     List<Node> n = scene.joined(5, CLEANING);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(100_000);
@@ -57,7 +57,7 @@ final class CleanTest {
   }
 
   @Test
-  void c5NeitherOneNorTwoOfThreeRemoveAnybody() {
+  void partitionedClusterOfThreeRemovesNoMember() {
     List<Node> n = scene.joined(3, CLEANING);
     world.cut(n.subList(0, 1), n.subList(1, 3));
     world.run(100_000);
@@ -65,7 +65,7 @@ final class CleanTest {
   }
 
   @Test
-  void c6NoHalfRemovesTheOther() {
+  void neitherHalfRemovesTheOther() {
     List<Node> n = scene.joined(4, new Rules(false, 1, 1_000, 2_000, 20_000, 1));
     n.forEach(node -> node.quorum = 1);
     world.cut(n.subList(0, 2), n.subList(2, 4));
@@ -74,7 +74,7 @@ final class CleanTest {
   }
 
   @Test
-  void c7WhomOneAloneDoesNotHearIsNotRemoved() {
+  void memberUnreachableFromOnlyOnePeerIsNotRemoved() {
     List<Node> n = scene.joined(4, CLEANING);
     world.cut(n.subList(0, 1), n.subList(3, 4));
     world.run(100_000);
@@ -83,7 +83,7 @@ final class CleanTest {
   }
 
   @Test
-  void c8WhoWasPausedRemovesNobody() {
+  void resumedMemberRemovesNoPeer() {
     List<Node> n = scene.joined(4, CLEANING);
     ClusterNode paused = n.get(0).cluster();
     n.get(0).process = Optional.empty();
@@ -98,7 +98,7 @@ final class CleanTest {
   }
 
   @Test
-  void c9WhoReturnsInTimeHasTheWholeTimeAgain() {
+  void returningMemberResetsItsTimer() {
     List<Node> n = scene.joined(4, CLEANING);
     for (int i = 0; i < 5; i++) {
       n.get(3).stop();
@@ -114,7 +114,7 @@ final class CleanTest {
   }
 
   @Test
-  void c10NobodyIsRemovedDuringAFailover() {
+  void noMemberIsRemovedDuringAFailover() {
     List<Node> n = scene.joined(4, CLEANING);
     n.get(0).failingOver = true;
     n.get(3).stop();
@@ -125,10 +125,10 @@ final class CleanTest {
     assertThat(members(n.get(0))).hasSize(3);
   }
 
-  /** Nothing but the age of two who are alone is told by the clock on the wall. */
+  /** The wall clock only decides which of two standalone nodes is older. */
   @ParameterizedTest
   @ValueSource(ints = {-3_600_000, 3_600_000})
-  void c11TheTimeOfDayDoesNotMatter(int step) {
+  void wallClockStepsRemoveNoMember(int step) {
     List<Node> n = scene.joined(4, CLEANING);
     Roster before = n.get(0).roster();
     n.get(0).born += step;
@@ -137,7 +137,7 @@ final class CleanTest {
   }
 
   @Test
-  void c12WhereItIsTurnedOnItCountsAtOnce() {
+  void enablingAutocleanCountsEarlierDowntime() {
     List<Node> n = scene.joined(4, MANUAL);
     n.get(3).stop();
     world.run(60_000);
@@ -147,7 +147,7 @@ final class CleanTest {
   }
 
   @Test
-  void c13AsManyStayAsAMastersQuorumAsksFor() {
+  void autocleanKeepsEnoughMembersForTheQuorum() {
     List<Node> n = scene.joined(4, CLEANING);
     n.forEach(node -> node.quorum = 4);
     n.get(3).stop();

@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A supervisor is killed in the middle of a command, at each point where that makes a difference,
- * and starts again: the command has been carried out then, or not, but never by half.
+ * Checks that membership commands are atomic: a supervisor is killed at each crash point of a
+ * command and restarted, and the command has then taken effect either fully or not at all.
  */
 final class CrashTest {
 
   private static final Rules SEARCHING = new Rules(true, 1, 1_000, 2_000, 0, 3);
 
-  /** Who is with whom, and which masters each of them watches. */
+  /** Each node's member list and monitored masters. */
   private static String picture(List<Node> nodes) {
     return nodes.stream()
         .map(node -> new TreeSet<>(members(node)) + " " + new TreeSet<>(node.shared.keySet()))
@@ -73,7 +73,7 @@ final class CrashTest {
 
   @ParameterizedTest
   @ValueSource(ints = {100, 6_000})
-  void m22AJoinIsWhole(int downMillis) {
+  void joinIsAtomic(int downMillis) {
     killEverywhere(
         downMillis,
         scene -> scene.start(2, MANUAL),
@@ -85,7 +85,7 @@ final class CrashTest {
 
   @ParameterizedTest
   @ValueSource(ints = {100, 6_000})
-  void m22AJoinThatLeavesAnotherClusterIsWhole(int downMillis) {
+  void joinFromAnotherClusterIsAtomic(int downMillis) {
     killEverywhere(
         downMillis,
         scene -> {
@@ -105,7 +105,7 @@ final class CrashTest {
 
   @ParameterizedTest
   @CsvSource({"true, 100", "true, 6000", "false, 100", "false, 6000"})
-  void m22LeavingIsWhole(boolean searches, int downMillis) {
+  void leaveIsAtomic(boolean searches, int downMillis) {
     killEverywhere(
         downMillis,
         scene -> searches ? found(scene) : scene.joined(3, MANUAL),
@@ -117,7 +117,7 @@ final class CrashTest {
 
   @ParameterizedTest
   @CsvSource({"true, 100", "true, 6000", "false, 100", "false, 6000"})
-  void m22ARemovalIsWhole(boolean searches, int downMillis) {
+  void removalIsAtomic(boolean searches, int downMillis) {
     killEverywhere(
         downMillis,
         scene -> searches ? found(scene) : scene.joined(3, MANUAL),

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Those who find each other become one cluster. */
+/** Tests that supervisors that discover each other form one cluster. */
 final class DiscoveryTest {
 
   private static final Rules SEARCHING = new Rules(true, 2, 1_000, 2_000, 0, 3);
@@ -21,7 +21,7 @@ final class DiscoveryTest {
   private final Scene scene = new Scene();
   private final ClusterWorld world = scene.world;
 
-  /** They start together, and each finds those again and again. */
+  /** Starts nodes together. Each one's discovery returns the first {@code found} of them. */
   private List<Node> start(int count, int found) {
     List<Node> n = scene.start(count, SEARCHING);
     n.forEach(node -> scene.search(node, names(n.subList(0, found))));
@@ -34,7 +34,7 @@ final class DiscoveryTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-  void st1SeedsThatStartTogetherBecomeOneCluster(int seed) {
+  void seedsThatStartTogetherFormOneCluster(int seed) {
     Scene fresh = new Scene(seed);
     List<Node> n = fresh.start(3, SEARCHING);
     n.forEach(node -> fresh.search(node, names(n)));
@@ -44,7 +44,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void st2TheOthersDoNotWaitForASeedThatIsNotThere() {
+  void absentSeedDoesNotBlockTheOthers() {
     List<Node> n = start(3, 3);
     n.get(2).stop();
     for (Node node : n.subList(0, 2)) {
@@ -61,7 +61,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void st4WhoComesLaterJoinsByItself() {
+  void lateNodeJoinsAutomatically() {
     List<Node> n = start(3, 3);
     n.get(2).stop();
     world.run(60_000);
@@ -73,7 +73,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void st5TheSeedsNeedNotBeAll() {
+  void seedListMayBeIncomplete() {
     List<Node> n = start(5, 2);
     world.run(30_000);
     assertThat(n)
@@ -83,7 +83,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void st6TwoHalvesDoNotBothFoundACluster() {
+  void twoHalvesDoNotBothFoundACluster() {
     List<Node> n = scene.start(4, new Rules(true, 3, 1_000, 2_000, 0, 3));
     world.cut(n.subList(0, 2), n.subList(2, 4));
     n.forEach(node -> scene.search(node, names(n)));
@@ -95,7 +95,7 @@ final class DiscoveryTest {
   }
 
   @Test
-  void dn6K6WhoseNameVanishesStaysAMember() {
+  void nodeThatDisappearsFromDiscoveryStaysAMember() {
     List<Node> n = scene.start(3, SEARCHING);
     List<NodeName> found = new ArrayList<>(names(n));
     n.forEach(node -> scene.search(node, found));
@@ -110,13 +110,12 @@ final class DiscoveryTest {
   }
 
   /**
-   * Where a lock decides who begins, one that dies with it holds the others up. Here nobody needs
-   * one: a majority agrees on who begins, so two that start at once become one cluster, and one
-   * that dies in the middle of that, at any point, is not waited for.
+   * A cluster is founded by majority agreement, not under a lock. Nodes that start together form
+   * one cluster, and a node that crashes at any point does not block the others.
    */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
-  void et2NobodyHoldsALockWhileAClusterIsFounded(int seed) {
+  void crashDuringFoundingDoesNotBlockTheOthers(int seed) {
     int moments = 0;
     for (int fatal = 0; fatal <= moments; fatal++) {
       Scene one = new Scene(seed);

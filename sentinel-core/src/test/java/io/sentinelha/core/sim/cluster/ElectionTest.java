@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who leads while it changes who votes. */
+/** Tests leader elections during membership changes. */
 final class ElectionTest {
 
   private final Scene scene = new Scene();
   private final ClusterWorld world = scene.world;
 
-  /** The world itself sees to it that an epoch has one leader, and a version one list. */
+  /** The simulation itself checks for one leader per epoch and one member list per version. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
-  void e1SomebodyIsElectedAgainAndAgainWhileMembersComeAndGo(long seed) {
+  void electionsSucceedDuringMembershipChanges(long seed) {
     Scene one = new Scene(seed);
     List<Node> n = one.joined(6, MANUAL);
     Random random = one.world.random;
@@ -45,7 +45,7 @@ final class ElectionTest {
   }
 
   @Test
-  void e2WhoWasRemovedIsNotElectedAndHearsWhy() {
+  void removedMemberIsNotElectedAndLearnsOfItsRemoval() {
     List<Node> n = scene.joined(4, MANUAL);
     Node removed = n.get(3);
     world.cut(n.subList(0, 3), n.subList(3, 4));
@@ -60,7 +60,7 @@ final class ElectionTest {
   }
 
   @Test
-  void e2WhoIsNotInYetNeitherVotesNorIsVotedFor() {
+  void learnerNeitherVotesNorReceivesVotes() {
     List<Node> n = scene.start(3, MANUAL);
     assertThat(scene.join(n.get(1), n.get(0), false)).isEqualTo("OK");
     Node learner = n.get(2);

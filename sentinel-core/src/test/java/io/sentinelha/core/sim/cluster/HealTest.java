@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who was cut off catches up. */
+/** Tests autoheal: members catch up after a partition. */
 final class HealTest {
 
   private final Scene scene = new Scene();
@@ -32,7 +32,7 @@ final class HealTest {
   }
 
   @Test
-  void h1WhoWasCutOffIsBroughtUpToDateAfterAWhile() {
+  void partitionedMembersCatchUpAfterADelay() {
     List<Node> n = scene.joined(5, MANUAL);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);
@@ -46,7 +46,7 @@ final class HealTest {
   }
 
   @Test
-  void h2AMinorityChangesNothing() {
+  void minorityChangesNothing() {
     List<Node> n = scene.joined(5, MANUAL);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);
@@ -60,7 +60,7 @@ final class HealTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
-  void h3WithoutAMajorityNobodyLeadsAndNothingIsToBeHealed(int count) {
+  void withoutAMajorityNoLeaderIsElectedAndNothingDiverges(int count) {
     List<Node> n = scene.joined(count, MANUAL);
     Roster before = n.get(0).roster();
     world.cut(n.subList(0, 2), n.subList(2, count));
@@ -79,7 +79,7 @@ final class HealTest {
   }
 
   @Test
-  void h4TheOldestMemberIsNotNeeded() {
+  void healingDoesNotNeedTheOldestMember() {
     List<Node> n = scene.joined(5, MANUAL);
     n.get(0).stop();
     world.run(6_000);
@@ -95,7 +95,7 @@ final class HealTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1_000, 5_000, 7_000})
-  void h5ACableThatIsLooseHealsNobodyAllTheTime(int millis) {
+  void flappingLinkDoesNotCauseConstantHealing(int millis) {
     List<Node> n = scene.joined(5, MANUAL);
     long end = world.now + 60_000;
     for (int i = 0; world.now < end; i++) {
@@ -112,9 +112,9 @@ final class HealTest {
     assertThat(members(n.get(4))).hasSize(5);
   }
 
-  /** The second cut comes at any moment of the first one's end. */
+  /** The second partition starts at every point of the recovery from the first. */
   @Test
-  void h6WhoIsCutOffWhileItIsHealedIsHealedLater() {
+  void interruptedHealingIsRetried() {
     for (int after = 0; after < 4_000; after += 50) {
       Scene one = new Scene(after);
       List<Node> n = one.joined(3, MANUAL);
@@ -132,9 +132,9 @@ final class HealTest {
     }
   }
 
-  /** The first does not reach the second, which hears the others, as they hear both. */
+  /** Only messages from the first node to the second are dropped. */
   @Test
-  void h7WhoIsHeardByTheOthersIsNeitherHealedNorRemoved() {
+  void oneWayPartitionCausesNeitherHealingNorRemoval() {
     List<Node> n = scene.joined(4, new Rules(false, 1, 1_000, 2_000, 20_000, 3));
     world.silence(n.get(0), n.get(1));
     world.run(10_000);
@@ -148,9 +148,9 @@ final class HealTest {
     assertThat(world.leaders).isNotEmpty();
   }
 
-  /** The cut comes at any moment of an election. */
+  /** The partition starts at every point of an election. */
   @Test
-  void h9ACutDuringAnElectionLeavesOneLeaderAtMost() {
+  void partitionDuringAnElectionLeavesAtMostOneLeader() {
     int elected = 0;
     for (int after = 0; after < 50; after++) {
       Scene one = new Scene(after);
@@ -173,7 +173,7 @@ final class HealTest {
   }
 
   @Test
-  void h10TwoCutsInARowEndWithOneState() {
+  void consecutivePartitionsConverge() {
     List<Node> n = scene.joined(5, MANUAL);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);

@@ -9,14 +9,14 @@ import io.sentinelha.quorum.roster.Roster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How one becomes a member. */
+/** Tests joining a cluster. */
 final class JoinTest {
 
   private final Scene scene = new Scene();
   private final ClusterWorld world = scene.world;
 
   @Test
-  void m1TheOneThatJoinsTakesWhatTheOtherHas() {
+  void joiningNodeAdoptsTheClustersConfiguration() {
     List<Node> n = scene.start(2, MANUAL);
     assertThat(scene.join(n.get(1), n.get(0), false)).isEqualTo("OK");
     assertThat(members(n.get(0))).containsExactly("sup1", "sup2");
@@ -26,13 +26,13 @@ final class JoinTest {
   }
 
   @Test
-  void m2NobodyJoinsItself() {
+  void joiningItselfIsIgnored() {
     List<Node> n = scene.start(1, MANUAL);
     assertThat(scene.join(n.get(0), n.get(0), false)).isEqualTo("IGNORED");
   }
 
   @Test
-  void m23ANodeThatLostItsDiskTakesItsOwnPlace() {
+  void nodeThatLostItsDiskReplacesItsOldEntry() {
     List<Node> n = scene.joined(3, MANUAL);
     Node again = n.get(2).reborn("z");
     world.replace(n.get(2), again);
@@ -43,7 +43,7 @@ final class JoinTest {
   }
 
   @Test
-  void m3WithoutAnAnswerEverythingStaysAsItWas() {
+  void unansweredJoinChangesNothing() {
     List<Node> n = scene.start(2, MANUAL);
     Roster before = n.get(1).roster();
     n.get(0).stop();
@@ -56,7 +56,7 @@ final class JoinTest {
   }
 
   @Test
-  void m4WhoIsInDoesNotJoinAgain() {
+  void memberCannotJoinAgain() {
     List<Node> n = scene.joined(2, MANUAL);
     assertThat(scene.join(n.get(1), n.get(0), false)).startsWith("ALREADY_IN_CLUSTER");
     n.get(0).stop();
@@ -64,7 +64,7 @@ final class JoinTest {
   }
 
   @Test
-  void m6WhoJoinsAnotherClusterLeavesTheOldOneFirst() {
+  void joiningAnotherClusterLeavesTheOldOneFirst() {
     List<Node> n = scene.joined(3, MANUAL);
     Node fourth = world.add(4, MANUAL);
     fourth.start();
@@ -74,7 +74,7 @@ final class JoinTest {
   }
 
   @Test
-  void m7TheOldClusterMustAgreeUnlessForced() {
+  void oldClusterMustAgreeUnlessForced() {
     List<Node> n = scene.joined(3, MANUAL);
     Node fourth = world.add(4, MANUAL);
     fourth.start();
@@ -88,7 +88,7 @@ final class JoinTest {
   }
 
   @Test
-  void m8WhoWaitsForTheListKeepsWhatItHas() {
+  void undecidedJoinKeepsTheOldConfiguration() {
     List<Node> n = scene.start(2, MANUAL);
     Node joining = n.get(1);
     joining.cluster().join(world.now, 1, n.get(0).self.name(), false);
@@ -107,7 +107,7 @@ final class JoinTest {
   }
 
   @Test
-  void m8WhoWaitsForAClusterThatIsLostMayJoinAnother() {
+  void forcedJoinOverridesAnUndecidedOne() {
     List<Node> n = scene.start(3, MANUAL);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);
     n.get(1).carryOut();
@@ -126,7 +126,7 @@ final class JoinTest {
   }
 
   @Test
-  void m9TwoJoinInTheSameInstant() {
+  void concurrentJoinsBothSucceed() {
     List<Node> n = scene.start(3, MANUAL);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);
     n.get(2).cluster().join(world.now, 1, n.get(0).self.name(), false);
@@ -138,7 +138,7 @@ final class JoinTest {
   }
 
   @Test
-  void m10TwoJoinEachOther() {
+  void mutualJoinsFormOneCluster() {
     List<Node> n = scene.start(2, MANUAL);
     n.get(0).cluster().join(world.now, 1, n.get(1).self.name(), false);
     n.get(1).cluster().join(world.now, 1, n.get(0).self.name(), false);

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** How one ceases to be a member, by an order. */
+/** Tests leaving a cluster and removing members by command. */
 final class LeaveTest {
 
   private final Scene scene = new Scene();
   private final ClusterWorld world = scene.world;
 
   @Test
-  void m11WhoLeavesStaysAwayAlsoAfterARestart() {
+  void nodeThatLeftDoesNotRejoinAfterARestart() {
     List<Node> n = scene.joined(3, MANUAL);
     assertThat(scene.leave(n.get(2))).isEqualTo("OK");
     n.get(2).stop();
@@ -31,13 +31,13 @@ final class LeaveTest {
   }
 
   @Test
-  void m12WhoIsAloneHasNothingToLeave() {
+  void standaloneNodeCannotLeave() {
     List<Node> n = scene.start(1, MANUAL);
     assertThat(scene.leave(n.get(0))).startsWith("NOT_IN_CLUSTER");
   }
 
   @Test
-  void m13NobodyLeavesWithoutAMajority() {
+  void leavingNeedsAMajority() {
     List<Node> n = scene.joined(3, MANUAL);
     n.get(0).stop();
     n.get(1).stop();
@@ -47,7 +47,7 @@ final class LeaveTest {
   }
 
   @Test
-  void m14AsManyStayAsAMastersQuorumAsksFor() {
+  void leavingMustKeepEnoughMembersForTheQuorum() {
     List<Node> n = scene.joined(3, MANUAL);
     n.get(2).quorum = 3;
     assertThat(scene.leave(n.get(2))).startsWith("QUORUM_TOO_HIGH");
@@ -55,7 +55,7 @@ final class LeaveTest {
   }
 
   @Test
-  void m15M16AMemberIsPutOut() {
+  void forceLeaveRemovesOnlyOtherMembers() {
     List<Node> n = scene.joined(3, MANUAL);
     assertThat(scene.forceLeave(n.get(0), n.get(0))).isEqualTo("IGNORED");
     Node stranger = world.add(9, MANUAL);
@@ -66,7 +66,7 @@ final class LeaveTest {
   }
 
   @Test
-  void m17WhoWasPutOutWhileItWasDownHearsOfItLater() {
+  void memberRemovedWhileDownLearnsOfItOnRestart() {
     List<Node> n = scene.joined(3, MANUAL);
     n.get(2).stop();
     world.run(5_000);
@@ -79,7 +79,7 @@ final class LeaveTest {
   }
 
   @Test
-  void m20EachSideOfACutSaysWhomItHears() {
+  void eachSideOfAPartitionReportsItsReachableMembers() {
     List<Node> n = scene.joined(5, MANUAL);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);
@@ -100,7 +100,7 @@ final class LeaveTest {
   }
 
   @Test
-  void m18AMinorityPutsNobodyOut() {
+  void minorityCannotRemoveMembers() {
     List<Node> n = scene.joined(5, MANUAL);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(5_000);

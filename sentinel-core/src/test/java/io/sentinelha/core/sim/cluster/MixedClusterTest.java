@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A list of members with a redis-sentinel beside it, and what needs an operator. */
+/** Tests clusters that vote alongside a Redis Sentinel, and recovery that needs an operator. */
 final class MixedClusterTest {
 
   private static final Rules MANUAL = new Rules(false, 1, 1_000, 2_000, 0, 3);
@@ -55,7 +55,7 @@ final class MixedClusterTest {
     return plain;
   }
 
-  /** What the engine sees of redis-sentinels is told every second. */
+  /** Reports the visible Redis Sentinels to each node every second, as the engine does. */
   private void see(List<Node> nodes) {
     for (Node node : nodes) {
       if (node.runs()) {
@@ -67,14 +67,14 @@ final class MixedClusterTest {
   }
 
   @Test
-  void p2ToP4WhoKnowsNoListIsCountedUntilAnOperatorSaysOtherwise() {
+  void redisSentinelCountsAsAVoterUntilAnOperatorRemovesIt() {
     List<Node> n = joined(3, CLEANING);
     PlainVoter plain = joinedBy("p", n);
     world.run(7_000);
     assertThat(n).allSatisfy(node -> assertThat(node.roster().plain()).containsExactly("p"));
     world.plain.clear(); // It dies.
     n.get(2).stop();
-    world.run(60_000); // Nobody is removed by itself.
+    world.run(60_000); // Autoclean removes no member of a mixed group.
     assertThat(n.get(0).roster().members()).hasSize(3);
     assertThat(n.get(0).roster().plain()).containsExactly("p");
 
@@ -94,7 +94,7 @@ final class MixedClusterTest {
   }
 
   @Test
-  void oneThatIsSeenForAMomentIsNotCounted() {
+  void brieflySeenRedisSentinelIsNotCounted() {
     List<Node> n = joined(2, MANUAL);
     joinedBy("p", n);
     world.run(3_000);
@@ -103,7 +103,7 @@ final class MixedClusterTest {
     assertThat(n.get(0).roster().isMixed()).isFalse();
   }
 
-  /** Everybody wants to lead, whoever counts whom. */
+  /** All nodes start elections while they disagree about the voters. */
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5})
   @Slow
@@ -164,7 +164,7 @@ final class MixedClusterTest {
   }
 
   @Test
-  void m19WhatIsLeftGoesOnWhenItIsToldTwice() {
+  void minorityRecoversAfterAConfirmedCommand() {
     List<Node> n = joined(5, MANUAL);
     n.get(0).shared.put("m1", "10.0.1.1 6379 2");
     n.subList(2, 5).forEach(Node::stop);
@@ -191,7 +191,7 @@ final class MixedClusterTest {
   }
 
   @Test
-  void m19WhoIsLeftAloneFailsOverAloneAndIsNotCalledBack() {
+  void soleSurvivorStaysStandaloneWhenItsPeerReturns() {
     Rules searching = new Rules(true, 2, 1_000, 2_000, 0, 3);
     List<Node> n = List.of(world.add(1, searching), world.add(2, searching));
     List<NodeName> names = n.stream().map(node -> node.self.name()).toList();
@@ -225,7 +225,7 @@ final class MixedClusterTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 4})
-  void h8WithoutAutohealSomebodyAsksForIt(int asked) {
+  void withoutAutohealMembersCatchUpOnRequest(int asked) {
     List<Node> n = joined(5, NOT_HEALING);
     world.cut(n.subList(0, 3), n.subList(3, 5));
     world.run(6_000);

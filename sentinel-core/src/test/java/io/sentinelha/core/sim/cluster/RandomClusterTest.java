@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Members come and go while leaders are elected: there is one list, and one leader an epoch. */
+/**
+ * Runs random membership changes during elections, checking for one member list per version and one
+ * leader per epoch.
+ */
 @Slow
 final class RandomClusterTest {
 
   private static final int WORLDS = 500;
 
   @Test
-  void noRuleIsBroken() {
+  void noInvariantIsViolated() {
     List<Outcome> all = LongStream.rangeClosed(1, WORLDS).mapToObj(RandomCluster::live).toList();
     assertThat(all).extracting(Outcome::message).containsOnly("");
     assertThat(all.stream().mapToInt(Outcome::promotions).sum()).isGreaterThan(WORLDS);

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What the members agree on besides who they are. */
+/** Tests the configuration entries that cluster members replicate. */
 final class SharingTest {
 
   private final Scene scene = new Scene();
   private final ClusterWorld world = scene.world;
 
   @Test
-  void textsAreSharedByAMajorityOnly() {
+  void changesNeedAMajority() {
     List<Node> n = scene.joined(3, MANUAL);
     TreeMap<String, Optional<String>> texts = new TreeMap<>(Map.of("m7", Optional.of("here")));
     n.get(1).cluster().share(world.now, 1, texts);
@@ -30,9 +30,9 @@ final class SharingTest {
     assertThat(scene.outcome(n.get(1))).startsWith("NO_QUORUM");
   }
 
-  /** So that the next command may go to any of them. */
+  /** This lets the operator send the next command to any member. */
   @Test
-  void aCommandEndsWhenAllWhoAreHeardHaveItsChange() {
+  void commandCompletesWhenAllReachableMembersHaveTheChange() {
     List<Node> n = scene.joined(5, MANUAL);
     n.get(4).stop();
     world.run(5_000);
@@ -47,9 +47,9 @@ final class SharingTest {
     assertThat(world.now - begin).isLessThan(200);
   }
 
-  /** Each gives ten orders, and none waits for another one's. */
+  /** Each member submits ten changes without waiting for the others. */
   @Test
-  void ordersOnAllMembersAtOnceAreAllCarriedOut() {
+  void concurrentChangesOnAllMembersAreAllApplied() {
     List<Node> n = scene.joined(6, MANUAL);
     for (int i = 0; i < 10; i++) {
       for (Node node : n) {

@@ -6,7 +6,10 @@ import io.sentinelha.testkit.Slow;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The simulation finds every deliberate fault; a mutation whose source changed is an error. */
+/**
+ * Checks that the simulation detects every mutation. A mutation that no longer matches its source
+ * fails the test.
+ */
 @Slow
 final class MutationTest {
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Groups of our supervisors and of such that follow Redis Sentinel's rules. */
+/** Tests failovers in groups that mix this product's supervisors with modelled Redis Sentinels. */
 @Slow
 final class MixedGroupTest {
 
@@ -31,10 +31,10 @@ final class MixedGroupTest {
   private static final PrimarySettings SETTINGS =
       PrimarySettings.defaults(2).withDownAfterMillis(1_000).withFailoverTimeoutMillis(5_000);
 
-  /** The primaries that somebody found down. */
+  /** The masters that any supervisor marked as down. */
   private final Set<String> foundDown = new HashSet<>();
 
-  /** How many of the three are Redis', and a seed. */
+  /** The number of Redis Sentinels among the three supervisors, and a seed. */
   static Stream<Arguments> groups() {
     return Stream.of(1, 2, 3)
         .flatMap(redis -> LongStream.rangeClosed(1, 40).mapToObj(s -> Arguments.of(redis, s)));
@@ -48,7 +48,7 @@ final class MixedGroupTest {
       Member member = i < redis ? redisSentinel(world, i, primary) : world.addSupervisor(SETTINGS);
       world.begin(member);
     }
-    await(world, "everybody knows everybody", world::isAcquainted, 30_000);
+    await(world, "all supervisors know the group", world::isAcquainted, 30_000);
     world.run(2_000 + seed % 1_000);
     return world;
   }
@@ -85,7 +85,7 @@ final class MixedGroupTest {
     return named.size() == 1 && !named.contains(Optional.of(former));
   }
 
-  /** The epochs of all promotions, as their leaders tell them by their configuration. */
+  /** Collects the configuration epoch of every promotion. */
   private List<Long> promotionEpochs(World world) {
     List<Long> epochs = new ArrayList<>();
     for (Member member : world.members()) {
@@ -113,18 +113,18 @@ final class MixedGroupTest {
     DataServer primary = world.dataOf(P).get(0);
 
     primary.kill();
-    // Whoever voted for a leader that failed waits twice the failover timeout.
-    await(world, "a new primary", () -> agreeOnAnother(world, primary.address), 40_000);
+    // A Redis Sentinel that voted for a failed leader waits twice the failover timeout.
+    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 40_000);
     world.run(20_000);
 
     if (redis < 3) {
       assertThat(epochs).as("one death, one failover").hasSize(1);
-      assertThat(foundDown).as("the new primary is reached in time").hasSize(1);
+      assertThat(foundDown).as("the new master is reached in time").hasSize(1);
     }
     assertThat(epochs).doesNotHaveDuplicates().isNotEmpty();
     assertThat(agreeOnAnother(world, primary.address)).isTrue();
     primary.restart();
-    await(world, "the former primary follows", () -> !primary.isPrimary(), 30_000);
+    await(world, "the former master follows", () -> !primary.isPrimary(), 30_000);
   }
 
   @ParameterizedTest
@@ -135,10 +135,10 @@ final class MixedGroupTest {
     DataServer primary = world.dataOf(P).get(0);
 
     primary.pause();
-    await(world, "a new primary", () -> agreeOnAnother(world, primary.address), 40_000);
+    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 40_000);
     world.run(5_000);
     primary.resume();
-    await(world, "the former primary follows", () -> !primary.isPrimary(), 30_000);
+    await(world, "the former master follows", () -> !primary.isPrimary(), 30_000);
     world.run(20_000);
 
     assertThat(epochs).doesNotHaveDuplicates();
@@ -166,7 +166,7 @@ final class MixedGroupTest {
     }
 
     primary.kill();
-    await(world, "a new primary", () -> agreeOnAnother(world, primary.address), 60_000);
+    await(world, "a new master", () -> agreeOnAnother(world, primary.address), 60_000);
     world.run(5_000);
     dead.forEach(Member::restart);
     world.run(20_000);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code bin/sim} says and with which status it ends. The worlds are made up here. */
+/** Tests the output and exit status of {@code bin/sim}, with stubbed simulation runs. */
 final class CommandLineTest {
 
   @TempDir private Path folder;
@@ -60,7 +60,7 @@ final class CommandLineTest {
         "--threads 0",
         "--nosuch 1"
       })
-  void whatRunsNothingIsRefusedInASentence(String line) throws Exception {
+  void invalidOptionsAreRejectedWithAMessage(String line) throws Exception {
     assertThat(run(line.split(" "))).isEqualTo(2);
     assertThat(text(err).lines().findFirst().orElse(""))
         .startsWith("sim: ")
@@ -79,14 +79,14 @@ final class CommandLineTest {
   }
 
   @Test
-  void theHelpIsAnAnswerAndNamesEverything() throws Exception {
+  void helpListsTheOptionsOnStandardOutput() throws Exception {
     assertThat(run("--help")).isZero();
     assertThat(text(out)).startsWith("Usage: sim").contains("--mutations", "--help", "--threads");
     assertThat(text(err)).isEmpty();
   }
 
   @Test
-  void aWorldThatThrowsAnythingIsBrokenAndTheOthersGoOn() throws Exception {
+  void runThatThrowsFailsWithoutStoppingTheOthers() throws Exception {
     Path file = folder.resolve("out.json");
     int status = run("--seeds", "9", "--threads", "1", "--json", file.toString());
     assertThat(status).isEqualTo(1);
@@ -97,7 +97,7 @@ final class CommandLineTest {
   }
 
   @Test
-  void soundWorldsHaveStatusZero() throws Exception {
+  void passingRunsExitWithZero() throws Exception {
     assertThat(run("--from", "4", "--seeds", "5", "--threads", "2")).isZero();
     assertThat(seen).containsExactly(4L, 5L, 6L, 7L, 8L);
   }

@@ -16,21 +16,21 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever befalls a group during maintenance, nobody leads a failover without an order. */
+/** Checks that no random fault causes an automatic failover while failovers are paused. */
 @Slow
 final class MaintenanceTest {
 
   private static final long SEEDS = 150;
   private static final long PAUSE_MILLIS = 3_600_000;
 
-  /** What was announced in one world. */
+  /** The events published in one run. */
   private record Heard(long seed, List<String> events) {
     boolean says(String event) {
       return events.contains(event);
     }
   }
 
-  /** Others have somebody who orders switchovers. */
+  /** Excludes runs with switchovers and runs that start with discovery. */
   private static boolean isSuitable(long seed) {
     return seed % 4 != 0 && Plan.of(seed).acquainted();
   }

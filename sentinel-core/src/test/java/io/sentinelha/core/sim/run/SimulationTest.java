@@ -10,13 +10,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Worlds of a fixed set of seeds; {@code bin/sim} runs more of them. */
+/** Runs the simulation for a fixed set of seeds. {@code bin/sim} runs more. */
 final class SimulationTest {
 
   private static final long SEEDS = 400;
 
   @Test
-  void noRuleIsBrokenInAnyWorld() {
+  void noSeedViolatesAnInvariant() {
     List<String> broken =
         LongStream.rangeClosed(1, SEEDS)
             .parallel()
@@ -39,7 +39,7 @@ final class SimulationTest {
     assertThat(second.lines()).isNotEmpty();
   }
 
-  /** The numbers are the same on every JDK; a change of the rules or of the models changes them. */
+  /** The hashes are the same on every JDK. They change when the protocol or the models change. */
   @ParameterizedTest
   @CsvSource({
     "1, 8775c4d4ce8149e6",

@@ -12,9 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each script of {@code src/test/resources/scenarios} goes as it says. With {@code
- * -Dscenarios.update=true} what happens is written into the scripts instead, to be read and
- * committed.
+ * Runs each file in {@code src/test/resources/scenarios} and compares its transcript. With {@code
+ * -Dscenarios.update=true}, it writes the actual transcripts into the files for review instead.
  */
 final class ScenarioTest {
 
@@ -28,7 +27,7 @@ final class ScenarioTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("scripts")
-  void goesAsWritten(String file) throws IOException {
+  void transcriptMatches(String file) throws IOException {
     Script script = Script.parse(Files.readAllLines(FOLDER.resolve(file)));
     Script.Block first = script.blocks().get(0);
     Stage stage = Stage.set(first.orders().get(0));
