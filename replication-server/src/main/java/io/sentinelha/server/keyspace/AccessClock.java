@@ -1,33 +1,33 @@
 package io.sentinelha.server.keyspace;
 
-/** What the 24 bits of an item say about its use: when, or how often. */
+/** Interprets the 24 access bits of an item for eviction: an LRU time or an LFU counter. */
 public interface AccessClock {
 
-  /** Of a new item. */
+  /** The access bits of a new item. */
   int fresh(long nowMillis);
 
-  /** After another use. */
+  /** The access bits after another access. */
   int used(int before, long nowMillis);
 
-  /** Seconds since the last use; -1 if that is not what is remembered. */
+  /** Seconds since the last access; -1 under an LFU policy. */
   long idleSeconds(int bits, long nowMillis);
 
   /**
-   * Of an item that a file or RESTORE brings.
+   * The access bits of an item loaded from an RDB file or by RESTORE.
    *
-   * @param idle seconds since its last use; negative if nobody knows
-   * @param frequency how often it was used, logarithmic, up to 255; negative if nobody knows
+   * @param idle seconds since its last access; negative if unknown
+   * @param frequency its LFU counter, up to 255; negative if unknown
    */
   default int loaded(long idle, int frequency, long nowMillis) {
     return fresh(idle < 0 ? nowMillis : nowMillis - 1000 * Math.min(idle, nowMillis / 1000));
   }
 
-  /** How often it is used, from 0 to 255; -1 if that is not what is remembered. */
+  /** The LFU counter, from 0 to 255; -1 unless the policy is LFU. */
   default int frequency(int bits, long nowMillis) {
     return -1;
   }
 
-  /** Seconds of the day's clock. */
+  /** The LRU clock, which stores wall-clock seconds. */
   static AccessClock seconds() {
     return new AccessClock() {
       private static final int MASK = 0xffffff;

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that wait for keys. When a command has ended, the keys that it made ready are gone
- * through in order, and for each the clients in the order in which they came: their command is run
- * again, and either answers or waits on, in its old place.
+ * Tracks clients that are blocked in BLPOP, XREAD, WAIT and similar commands. After each command,
+ * the clients waiting on the keys that became ready have their commands run again, in arrival
+ * order. A client whose command still cannot reply keeps its place.
  */
 public final class Blocking {
 
@@ -36,18 +36,16 @@ public final class Blocking {
     this.ready = ready;
   }
 
-  /** Clients that wait. */
   public int count() {
     return blocked.size();
   }
 
   /**
-   * Makes the client of a call wait. The handler writes no reply.
+   * Blocks the calling client. The handler must not write a reply.
    *
-   * @param keys for which; empty if something else will wake it, through {@link #wake}
-   * @param type that must stand behind a key
-   * @param millis at most; 0 for ever
-   * @param onTimeout writes the reply when the time is over
+   * @param keys the keys to wait on; empty if {@link #wake} will be called instead
+   * @param type the type that a key must have to wake the client
+   * @param millis the timeout; 0 for none
    */
   public void block(
       Call call,
@@ -59,7 +57,7 @@ public final class Blocking {
     Client client = call.client();
     DataSession session = DataSession.of(client);
     if (session.wait != null) {
-      return; // Run again and not content: it keeps its place and its time.
+      return; // A retry that blocks again keeps its place and its timeout.
     }
     Database db = session.db();
     Scheduler.Scheduled timer =
@@ -79,7 +77,7 @@ public final class Blocking {
     blocked.add(client);
   }
 
-  /** Serves whom the last command made ready. */
+  /** Retries the clients whose keys the last command made ready. */
   public void serve() {
     while (!ready.isEmpty()) {
       for (Ready each : ready.take()) {
@@ -93,7 +91,7 @@ public final class Blocking {
 
   private void serve(Client client, Ready what) {
     if (client.isClosing()) {
-      return; // What is popped for a client that has hung up is lost.
+      return; // An element popped for a disconnected client would be lost.
     }
     Wait wait = DataSession.of(client).wait;
     if (wait == null || wait.db() != what.db() || !wait.keys().contains(what.key())) {
@@ -116,7 +114,7 @@ public final class Blocking {
     }
   }
 
-  /** Runs the command of a client that waits for something else than keys again. */
+  /** Retries the command of a client that is blocked on something other than keys. */
   public void wake(Client client) {
     Wait wait = DataSession.of(client).wait;
     if (wait != null) {
@@ -134,7 +132,7 @@ public final class Blocking {
     }
   }
 
-  /** After a wait for keys the reply reveals that they are empty; that of WAIT reveals no data. */
+  /** A timeout on keys reveals that they are empty, so it counts as a read. WAIT's does not. */
   private void replyToTimeout(Client client, Wait wait) {
     if (wait.keys().isEmpty()) {
       wait.onTimeout().accept(client.reply());
@@ -143,7 +141,6 @@ public final class Blocking {
     }
   }
 
-  /** The reply is there. */
   private static void goOn(Client client) {
     client.nextReply();
     client.transport().wake();
@@ -151,10 +148,10 @@ public final class Blocking {
   }
 
   /**
-   * Ends a wait from outside: CLIENT UNBLOCK.
+   * Implements CLIENT UNBLOCK.
    *
-   * @param error told to the client; null for what it would get when the time is over
-   * @return whether it was blocked
+   * @param error the error reply; null to send the timeout reply
+   * @return whether the client was blocked
    */
   public boolean unblock(Client client, @Nullable String error) {
     Wait wait = DataSession.of(client).wait;
@@ -173,7 +170,7 @@ public final class Blocking {
     return true;
   }
 
-  /** Ends the wait of a client without a reply. */
+  /** Unblocks a client without a reply. */
   public void release(Client client) {
     Wait wait = DataSession.of(client).wait;
     if (wait == null) {
@@ -193,7 +190,6 @@ public final class Blocking {
     }
   }
 
-  /** All that wait. */
   public List<Client> all() {
     return List.copyOf(blocked);
   }

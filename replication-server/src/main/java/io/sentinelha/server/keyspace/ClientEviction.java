@@ -14,13 +14,11 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * {@code maxmemory-clients}: while all clients together hold too much, the largest is disconnected.
- */
+/** Enforces {@code maxmemory-clients} by disconnecting the clients that use the most memory. */
 public final class ClientEviction {
   private static final Logger log = LoggerFactory.getLogger(ClientEviction.class);
 
-  /** As in Redis: below this nobody could stay connected to raise the limit again. */
+  /** As in Redis: with a lower limit no client could stay connected to raise it again. */
   private static final long LEAST = 128 << 10;
 
   private final Clients clients;
@@ -30,7 +28,7 @@ public final class ClientEviction {
 
   private final LongSupplier maxmemory;
 
-  /** What all held when each was last looked at. Clients that have gone since may be in it. */
+  /** The total of each client's last measurement. May include clients that have since closed. */
   private long sum;
 
   public ClientEviction(
@@ -65,7 +63,7 @@ public final class ClientEviction {
 
   private void limitChanged() {
     clients.onGrowth(most.value().equals("0") ? null : this::recount);
-    sum = Long.MAX_VALUE / 2; // Not known: everybody is counted when the next one is.
+    sum = Long.MAX_VALUE / 2; // Forces a full recount when the next client grows.
   }
 
   private void recount(Client client) {
@@ -85,7 +83,7 @@ public final class ClientEviction {
     return limit == 0 ? Long.MAX_VALUE : Math.max(limit, LEAST);
   }
 
-  /** Counts everybody anew, and disconnects the largest until the rest is within the limit. */
+  /** Measures all clients and disconnects the largest until the total is within the limit. */
   public void enforce() {
     long limit = limit();
     if (limit == Long.MAX_VALUE) {

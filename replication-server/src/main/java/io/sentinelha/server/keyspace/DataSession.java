@@ -10,13 +10,12 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client of a data server has beside what all clients have: a database, a transaction. */
+/** The per-client state of the data server: selected database, transaction and blocked request. */
 public final class DataSession implements Session {
 
-  /** A command of a transaction. */
+  /** A command queued by MULTI. */
   public record Queued(Command command, Args args) {}
 
-  /** A key that is watched. */
   record Watched(Database db, Bytes key, boolean wasExpired) {}
 
   private Database db;
@@ -27,7 +26,7 @@ public final class DataSession implements Session {
   final List<Watched> watched = new ArrayList<>();
   @Nullable Wait wait;
 
-  /** Its part in the sum that {@link ClientEviction} keeps. */
+  /** This client's share of the total in {@link ClientEviction}. */
   long countedBytes;
 
   boolean isEvicted;
@@ -36,7 +35,6 @@ public final class DataSession implements Session {
     this.db = db;
   }
 
-  /** That of a client. */
   public static DataSession of(Client client) {
     return (DataSession) client.session();
   }
@@ -74,8 +72,8 @@ public final class DataSession implements Session {
   }
 
   /**
-   * A watched key has changed, appeared or gone. One that had expired before it was watched and is
-   * removed now was gone for the client already.
+   * Records that a watched key was modified, created or deleted. Removing a key that had already
+   * expired at the time of WATCH does not count as a change.
    */
   void noteChange(Database where, Bytes key, boolean isGone) {
     for (int i = 0; i < watched.size(); i++) {
@@ -88,7 +86,7 @@ public final class DataSession implements Session {
     watchedChanged = true;
   }
 
-  /** A key that has expired has come under a watched name: for the client there is still none. */
+  /** SWAPDB put an expired key under a watched name, which the client still sees as missing. */
   void noteExpired(Database where, Bytes key) {
     Collections.replaceAll(watched, new Watched(where, key, false), new Watched(where, key, true));
   }

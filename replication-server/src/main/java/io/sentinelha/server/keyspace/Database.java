@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the numbered databases: its keys, who watches them and who waits for them. The number
- * stays with the content-free shell: SWAPDB exchanges contents.
+ * One numbered database: its keys and the clients that watch or wait on them. SWAPDB exchanges only
+ * the keys; the index and the clients stay.
  */
 public final class Database {
 
@@ -20,16 +20,16 @@ public final class Database {
   private final Supplier<Keyspace> empty;
   private Keyspace keys;
 
-  /** Whom a change of a key concerns. */
+  /** The clients that WATCH each key. */
   final Map<Bytes, Set<Client>> watchers = new HashMap<>();
 
-  /** Who waits for a key, in the order in which they are served. */
+  /** The clients blocked on each key, in arrival order. */
   final Map<Bytes, LinkedHashSet<Client>> waiters = new HashMap<>();
 
-  /** On a replica: keys that its own clients gave a time to live. No master will delete those. */
+  /** On a replica: keys given a TTL by local clients. The master will not delete these. */
   final Set<Bytes> ownExpiring = new LinkedHashSet<>();
 
-  /** Where the search for expired keys goes on. */
+  /** The cursor of active expiry. */
   long expiryPosition;
 
   public Database(int index, Supplier<Keyspace> empty) {
@@ -42,12 +42,12 @@ public final class Database {
     return index;
   }
 
-  /** The keys, expired ones that were not noticed yet included. */
+  /** Includes expired keys that have not been removed yet. */
   public Keyspace keys() {
     return keys;
   }
 
-  /** Bytes of all keys and values, about, without the table. */
+  /** Approximate bytes of all keys and values, excluding the hash table. */
   public long bytes() {
     return keys.bytes();
   }
@@ -72,7 +72,6 @@ public final class Database {
     return count;
   }
 
-  /** Exchanges the keys of two databases. */
   void swap(Database other) {
     Keyspace mine = keys;
     keys = other.keys;

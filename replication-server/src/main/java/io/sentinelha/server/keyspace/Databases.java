@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** The databases that are served, by number; there are none before the start. */
+/** The server's numbered databases and its function libraries. Empty until {@link #open}. */
 public final class Databases implements Iterable<Database> {
 
   private final Pages pages;
@@ -34,12 +34,12 @@ public final class Databases implements Iterable<Database> {
     registry.setting(count.fixed());
   }
 
-  /** Makes them, once the settings have been read. */
+  /** Creates the databases. Call after the configuration has been read. */
   public void open() {
     served = aside();
   }
 
-  /** As many empty ones beside those that are served. */
+  /** Creates a separate set of empty databases that clients do not see. */
   public List<Database> aside() {
     List<Database> fresh = new ArrayList<>();
     for (int i = 0; i < count.value(); i++) {
@@ -48,7 +48,7 @@ public final class Databases implements Iterable<Database> {
     return List.copyOf(fresh);
   }
 
-  /** Libraries of functions are data, too, and belong to no database. */
+  /** Function libraries are part of the dataset but belong to no database. */
   public Libraries libraries() {
     return libraries;
   }
@@ -61,16 +61,11 @@ public final class Databases implements Iterable<Database> {
     return served.size();
   }
 
-  /** One that exists. */
   public Database get(int index) {
     return served.get(index);
   }
 
-  /**
-   * The one that a client names.
-   *
-   * @throws CommandError if there is none
-   */
+  /** Returns the database for a client-supplied index, or throws a {@link CommandError}. */
   public Database named(long index) {
     if (index < 0 || index >= served.size()) {
       throw CommandError.of("ERR DB index is out of range");

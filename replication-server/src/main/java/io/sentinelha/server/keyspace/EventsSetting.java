@@ -6,12 +6,14 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** notify-keyspace-events. */
+/**
+ * The {@code notify-keyspace-events} directive, which selects the keyspace notifications to send.
+ */
 public final class EventsSetting extends Setting {
 
   private static final Logger log = LoggerFactory.getLogger(EventsSetting.class);
 
-  /** Of Redis 8.2 to 8.8: overwritten, type changed, arrays, and four for fields. */
+  /** Event classes added in Redis 8.2 to 8.8: overwritten, type changed, arrays, hash fields. */
   private static final Pattern NEWER = Pattern.compile("[ocaSTIV]");
 
   private final Notifications notifications;
@@ -31,7 +33,7 @@ public final class EventsSetting extends Setting {
     notifications.enable(text);
   }
 
-  /** The file of a newer Redis starts; CONFIG SET refuses its classes, as 7.0 does. */
+  /** Accepts newer event classes in a configuration file. CONFIG SET rejects them, as 7.0 does. */
   @Override
   protected void setWords(List<String> words) {
     String letters = String.join(" ", words);

@@ -21,9 +21,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps memory below maxmemory: before a command runs, keys that can best be spared among some that
- * were looked at by chance are deleted, a bounded time long; what is left to do is done between
- * commands.
+ * Enforces {@code maxmemory} and the JVM's memory limit. Before a command runs, it evicts sampled
+ * keys for a bounded time; any remaining work continues between commands.
  */
 public final class Eviction {
 
@@ -33,10 +32,10 @@ public final class Eviction {
       CommandError.of(
           "OOM the data fills the memory that Java may use: delete keys, or restart with a larger -Xmx");
 
-  /** What a client may always do about its queue, besides running it. */
+  /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");
 
-  /** Keys that are deleted before the clock is looked at. */
+  /** Keys evicted between two checks of the time budget. */
   private static final int KEYS_PER_LOOK = 16;
 
   private final CommandServer server;
@@ -47,12 +46,12 @@ public final class Eviction {
   private final LatencyMonitor latency;
 
   /**
-   * What the data may take of -Xmx, which limits direct memory as well; the collector, snapshots
+   * The dataset's share of -Xmx, which also limits direct memory. The garbage collector, snapshots
    * and replies need the rest.
    */
   private final long heapBytes = Runtime.getRuntime().maxMemory() / 4 * 3;
 
-  /** Why the running command may not grow the data; null if it may. */
+  /** The OOM error for the running command; null if memory is sufficient. */
   private @Nullable CommandError shortage;
 
   private final Memory memory;
@@ -109,7 +108,7 @@ public final class Eviction {
     frequencies = new FrequencyClock(random, factor, decay);
     policyName.onChange(this::policyChanged);
     Guard.Switch limit = registry.guard(Guard.Place.MEMORY, this::check);
-    // Early enough that no burst of writes fills the heap before the next look.
+    // Enable the guard early, so that a burst of writes cannot fill the heap before the next run.
     registry.cron(
         () -> limit.set(most.value() > 0 || memory.used() > heapBytes / 2 || shortage != null));
     most.onChange(
@@ -130,7 +129,6 @@ public final class Eviction {
     return most.value();
   }
 
-  /** How uses of items are remembered. */
   public AccessClock accessClock() {
     return accessClock;
   }
@@ -146,14 +144,14 @@ public final class Eviction {
     return shortage != null && growsMemory(client, command) ? shortage : null;
   }
 
-  /** Refuses if memory was short when the running command began. */
+  /** Throws an OOM error if memory was full when the running command began. */
   public void requireRoom() {
     if (shortage != null) {
       throw shortage;
     }
   }
 
-  /** Refuses what would need so many bytes at once, if the runtime does not have them. */
+  /** Throws an OOM error unless the JVM can allocate this many bytes at once. */
   public void requireHeap(long bytes) {
     if (memory.used() + bytes > heapBytes || !HeapRoom.OF_PROCESS.has(bytes)) {
       throw HEAP_FULL;
@@ -161,8 +159,8 @@ public final class Eviction {
   }
 
   /**
-   * Refuses what would go well beyond what the data may take with so many bytes more: the rest of a
-   * script, or a consumer that reads a full stream and acknowledges nothing.
+   * Throws an OOM error if this many more bytes would exceed the dataset's share of the heap by
+   * over a sixteenth. Stops a script in progress, or a consumer that reads and never acknowledges.
    */
   public void requireReserve(long bytes) {
     if (memory.used() + bytes > heapBytes + heapBytes / 16) {
@@ -181,7 +179,7 @@ public final class Eviction {
     if (command.name().equals("exec")) {
       return queue.stream().anyMatch(q -> q.command().has(CommandFlag.DENYOOM));
     }
-    return !ENDS_TRANSACTION.contains(command.fullName()); // A queue takes memory, too.
+    return !ENDS_TRANSACTION.contains(command.fullName()); // Queued commands use memory too.
   }
 
   private boolean isExempt() {
@@ -196,9 +194,9 @@ public final class Eviction {
   }
 
   /**
-   * Deletes keys until memory is below the limit or the time is over.
+   * Evicts keys until memory is below the limit or the time budget is spent.
    *
-   * @return false if memory is short and there is nothing that may be deleted
+   * @return false if memory is over the limit and no key can be evicted
    */
   private boolean makeRoom() {
     if (isExempt() || !isShort()) {
@@ -301,7 +299,7 @@ public final class Eviction {
   private boolean evict(Database db, byte[] key) {
     Object item = db.find(key);
     if (item == null || (policy.onlyExpiring() && Items.expireAt(item) == Items.NEVER)) {
-      return false; // A candidate of before, gone or changed since.
+      return false; // The candidate was deleted or lost its TTL after it was sampled.
     }
     keys.evict(db, key, lazy.value());
     return true;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** Which keys go when memory is short: maxmemory-policy. */
+/** The values of {@code maxmemory-policy}, which decides which keys are evicted first. */
 public enum EvictionPolicy {
   VOLATILE_LRU,
   VOLATILE_LFU,
@@ -18,7 +18,7 @@ public enum EvictionPolicy {
   VOLATILE_LRM,
   ALLKEYS_LRM;
 
-  /** As in the configuration. */
+  /** The name used in the configuration. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -35,7 +35,7 @@ public enum EvictionPolicy {
         || this == VOLATILE_TTL;
   }
 
-  /** Least recently modified, since Redis 8.6: reading a key does not keep it. */
+  /** True for the least-recently-modified policies of Redis 8.6. */
   public boolean ignoresReads() {
     return this == VOLATILE_LRM || this == ALLKEYS_LRM;
   }
@@ -55,7 +55,7 @@ public enum EvictionPolicy {
     return this == VOLATILE_LFU || this == ALLKEYS_LFU;
   }
 
-  /** How well an item can be spared: the higher, the sooner it goes. */
+  /** Items with a higher score are evicted first. */
   long score(Object item, AccessClock clock, long nowMillis) {
     return switch (this) {
       case VOLATILE_TTL -> Long.MAX_VALUE - Items.expireAt(item);

@@ -6,17 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The best candidates among those that were sampled so far, the worst first. */
+/** Keeps the 16 best eviction candidates sampled so far, sorted by ascending score. */
 final class EvictionPool {
 
   private static final int SIZE = 16;
 
-  /** A key that could be spared when it was looked at. */
   record Candidate(long score, Database db, Bytes key) {}
 
   private final List<Candidate> candidates = new ArrayList<>(SIZE + 1);
 
-  /** Takes a candidate, if it is among the best. */
   void offer(long score, Database db, Object item) {
     if (candidates.size() == SIZE && score <= candidates.get(0).score()) {
       return;
@@ -31,7 +29,7 @@ final class EvictionPool {
     }
   }
 
-  /** Takes the best one out; null if there is none. */
+  /** Removes and returns the best candidate; null if there is none. */
   @Nullable Candidate best() {
     return candidates.isEmpty() ? null : candidates.remove(candidates.size() - 1);
   }

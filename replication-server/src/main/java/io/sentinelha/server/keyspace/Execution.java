@@ -6,14 +6,14 @@ import io.sentinelha.resp.server.Command;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the rules about keys need of the part that runs commands. */
+/** The part of the command executor that this package calls back into. */
 public interface Execution {
-  /** Whose command is running; null between commands. */
+  /** The client whose command is running; null between commands. */
   @Nullable Client running();
 
   boolean isInScript();
 
-  /** Runs a command of a client that was blocked; returns whether it has answered. */
+  /** Runs a blocked client's command again; returns whether it replied. */
   boolean rerun(Client client, Command command, Args args, byte @Nullable [] readyKey);
 
   /** Writes the reply to a client whose wait for keys has timed out. */

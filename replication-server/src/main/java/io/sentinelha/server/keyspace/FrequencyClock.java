@@ -4,8 +4,8 @@ import io.sentinelha.resp.config.LongSetting;
 import java.util.random.RandomGenerator;
 
 /**
- * How often an item is used: a counter of 8 bits that goes up the more slowly the higher it stands
- * and down with time, and 16 bits of minutes at which it was last lowered.
+ * The LFU clock: an 8-bit logarithmic access counter that decays over time, and 16 bits for the
+ * minute of the last access.
  *
  * @see "redis: src/evict.c, LFULogIncr"
  */

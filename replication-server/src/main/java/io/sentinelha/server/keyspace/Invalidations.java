@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CLIENT TRACKING: tells clients when keys change that they may have cached. As in Redis, databases
- * are not told apart.
+ * Sends CLIENT TRACKING invalidation messages for keys that clients may have cached. As in Redis,
+ * tracking ignores the database number.
  */
 public final class Invalidations implements CommandObserver {
 
@@ -41,16 +41,16 @@ public final class Invalidations implements CommandObserver {
   private final Set<Client> trackers = new HashSet<>();
   private final Map<Client, List<byte[]>> prefixes = new LinkedHashMap<>();
 
-  /** By id, so that a client that has gone is not kept alive. */
+  /** Holds client IDs, so that closed clients can be garbage collected. */
   private final Map<Bytes, Set<Long>> readers = new LinkedHashMap<>();
 
-  /** Sent when the command has ended: a message must not land in the middle of a reply. */
+  /** Sent after the command ends, so that a message never interrupts a reply. */
   private final Map<Client, Set<Bytes>> due = new LinkedHashMap<>();
 
   private long items;
   private boolean isAllDue;
 
-  /** Of a script that reads, the keys count that it names (Redis 7.0) and those it reads (7.2). */
+  /** A script that reads tracks both its declared keys (Redis 7.0) and the keys it read (7.2). */
   private boolean hasScriptRead;
 
   public Invalidations(CommandServer server, Execution executor, Registry registry) {
@@ -77,7 +77,7 @@ public final class Invalidations implements CommandObserver {
         prefixes.values().stream().flatMap(List::stream).map(Bytes::of).distinct().count());
   }
 
-  /** A client has turned tracking on or off, or has gone. */
+  /** Call when a client turns tracking on or off, or disconnects. */
   public void update(Client client) {
     Tracking wish = Tracking.of(client);
     boolean wasActive = isActive();
@@ -104,7 +104,7 @@ public final class Invalidations implements CommandObserver {
 
   @Override
   public void ended(Client client, Command command, Args args, long nanos) {
-    Client caller = executor.running(); // Of a script, if the command is a script's.
+    Client caller = executor.running(); // For a script's command, the client that ran the script.
     boolean reads = command.isScript() ? hasScriptRead : command.has(CommandFlag.READONLY);
     hasScriptRead = !command.isScript() && executor.isInScript() && (reads || hasScriptRead);
     if (caller != null && reads && Tracking.of(caller).remembersReads()) {
@@ -143,7 +143,7 @@ public final class Invalidations implements CommandObserver {
         });
   }
 
-  /** A database was emptied, swapped or loaded anew. */
+  /** Call when a database was flushed, swapped or reloaded. */
   void allChanged() {
     isAllDue = isActive();
     forgetReaders();

@@ -16,16 +16,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules about keys that hold for every command: what has expired is not there, who watches a
- * key learns of its change, who waits for a key is woken, and the streams get a DEL for what
- * expired.
+ * Looks up, stores and removes keys with the side effects that every command shares: hiding expired
+ * keys and propagating their DEL, invalidating WATCH and tracking, and waking blocked clients. Also
+ * runs active expiry.
  */
 public final class Keys {
 
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
   private static final byte[] UNLINK = "UNLINK".getBytes(ISO_8859_1);
 
-  /** Segments of the table that are searched for expired keys before the clock is looked at. */
+  /** Table segments scanned for expired keys between two checks of the time budget. */
   private static final int SEGMENTS_PER_LOOK = 16;
 
   private static final int OWN_PER_LOOK = 5_000;
@@ -40,18 +40,18 @@ public final class Keys {
   private final ReadyKeys ready;
   private final ReusedArrays lent = new ReusedArrays();
 
-  /** For strings that are put at once. */
+  /** Scratch arrays for strings that are stored immediately. */
   public final ReusedArrays made = new ReusedArrays();
 
-  /** Off while nobody may delete: on a replica, in a pause. */
+  /** False when this server must not delete keys itself, as on a replica. */
   private boolean mayExpire = true;
 
   private boolean activeExpiry = true;
 
-  /** Nothing expires while a file is read: what it says about keys later counts on them. */
+  /** Keys do not expire during loading, because later commands in the file may depend on them. */
   private boolean loading;
 
-  /** While a command of the master runs: it counts on what it has not deleted yet. */
+  /** Keys do not expire for the master's commands, which rely on every key it has not deleted. */
   private boolean masterRuns;
 
   private boolean lazyExpiry;
@@ -77,52 +77,46 @@ public final class Keys {
     this.ready = ready;
   }
 
-  /** Whether expired keys are removed; if not, they are only invisible. */
+  /** Sets whether expired keys are removed or only hidden. */
   public void mayExpire(boolean yes) {
     mayExpire = yes;
   }
 
-  /** See {@link #mayExpire(boolean)}. */
   public boolean mayExpire() {
     return mayExpire;
   }
 
-  /** Whether data are being read from a file: then nothing has expired yet. */
   public void loading(boolean on) {
     loading = on;
   }
 
-  /** See {@link #loading(boolean)}. */
   public boolean isLoading() {
     return loading;
   }
 
-  /** Whether commands of a master are being run, for which nothing has expired. */
   public void masterRuns(boolean on) {
     masterRuns = on;
   }
 
-  /** Whether expired keys are searched for. */
   public void activeExpiry(boolean on) {
     activeExpiry = on;
   }
 
-  /** Whether an expired key goes into streams as UNLINK. */
+  /** Sets whether expiry is propagated as UNLINK instead of DEL. */
   public void lazyExpiry(boolean on) {
     lazyExpiry = on;
   }
 
-  /** Looks a key up: null if there is none, or it has expired. */
+  /** Returns null if the key is missing or has expired. */
   public @Nullable Object find(Database db, byte[] key, int from, int length) {
     return unlessExpired(db, db.find(key, from, length));
   }
 
-  /** Looks a key up: null if there is none, or it has expired. */
   public @Nullable Object find(Database db, byte[] key) {
     return find(db, key, 0, key.length);
   }
 
-  /** As {@link #find}, without garbage: a short string is good until the next call. */
+  /** Like {@link #find} without allocation: a short string is valid only until the next call. */
   public @Nullable Object borrow(Database db, byte[] key, int from, int length) {
     return unlessExpired(db, db.keys().find(key, from, length, lent));
   }
@@ -141,18 +135,17 @@ public final class Keys {
     return null;
   }
 
-  /** Whether an item is to be treated as if it were not there. */
   public boolean isExpired(Object item) {
     long expireAt = Items.expireAt(item);
     return expireAt != Items.NEVER && expireAt <= server.now() && !loading && !masterRuns;
   }
 
-  /** Removes an item that {@link Database#find} just found, because it has expired. */
+  /** Removes the expired item that {@link Database#find} just returned. */
   private void expire(Database db, byte[] key) {
     db.keys().remove();
     stats.expired++;
     propagator.always(db.index(), lazyExpiry ? UNLINK : DEL, key);
-    invalidations.changed(key, null); // No change of the client that happens to find it.
+    invalidations.changed(key, null); // Not attributed to the client that happened to find it.
     noteChange(db, key, true);
     ready(db, key);
     notifications.send(NotificationClass.EXPIRED, "expired", key, db);
@@ -165,7 +158,7 @@ public final class Keys {
     ready(db, key);
   }
 
-  /** Writes another text over a long string that was just found; returns whether it could. */
+  /** Overwrites a long string in place if possible; it must have just been looked up. */
   public static boolean overwrite(
       Database db, Entry old, byte[] text, int from, int length, long expireAt) {
     if (!Items.isString(old) || old.expireAt() != expireAt) {
@@ -176,8 +169,8 @@ public final class Keys {
   }
 
   /**
-   * Puts an item under a key that {@link Database#find} was just called for; {@code old} may be the
-   * same, changed in place.
+   * Stores an item under the key last passed to {@link Database#find}. {@code old} may be the same
+   * object, modified in place.
    */
   public void put(Database db, @Nullable Object old, Object item) {
     if (old != item) {
@@ -201,22 +194,22 @@ public final class Keys {
     }
   }
 
-  /** Removes an item that was just found, to make room. */
+  /** Evicts the item that was just looked up. */
   void evict(Database db, byte[] key, boolean isLazy) {
     remove(db, key);
     stats.evicted++;
     notifications.send(NotificationClass.EVICTED, "evicted", key, db);
     propagator.also(db.index(), isLazy ? UNLINK : DEL, key);
     propagator.flush();
-    invalidations.send(); // Before the reply to the command that needed the room.
+    invalidations.send(); // Before the reply to the command that triggered the eviction.
   }
 
-  /** Whether anybody wants to hear of changes there. */
+  /** Whether any client uses WATCH in this database, or CLIENT TRACKING. */
   public boolean isWatched(Database db) {
     return !db.watchers.isEmpty() || invalidations.isActive();
   }
 
-  /** A key has changed, appeared or gone: for WATCH and CLIENT TRACKING. */
+  /** Signals a modified key to WATCH and CLIENT TRACKING. */
   public void changed(Database db, byte[] key) {
     noteChange(db, key, false);
   }
@@ -232,14 +225,14 @@ public final class Keys {
     }
   }
 
-  /** A key may be what a blocked client waits for; looked at when the command has ended. */
+  /** Marks a key as ready; clients blocked on it are retried after the command ends. */
   public void ready(Database db, byte[] key) {
     if (!db.waiters.isEmpty()) {
       ready.add(db, Bytes.of(key));
     }
   }
 
-  /** Searches for expired keys and removes them, for at most so long. */
+  /** Runs one cycle of active expiry within a time budget. */
   public void expireSome(long budgetNanos) {
     if (!activeExpiry || loading || server.pause().isActive()) {
       return;
@@ -250,7 +243,7 @@ public final class Keys {
       Database db = databases.get(nextExpiryDb);
       if (!expireSome(db, end)) {
         stats.expiryCutShort++;
-        return; // Goes on here the next time.
+        return; // The next cycle resumes in this database.
       }
       nextExpiryDb = (nextExpiryDb + 1) % count;
     }
@@ -308,7 +301,6 @@ public final class Keys {
     return count;
   }
 
-  /** Exchanges two databases. */
   public void swap(Database one, Database other) {
     touchWatched(one, other);
     touchWatched(other, one);

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The sources of the libraries of functions, which are saved and replicated with the data. */
+/** Holds the source code of function libraries, which is saved and replicated with the dataset. */
 public final class Libraries {
   private static final String NAME = "name=";
 
@@ -19,15 +19,14 @@ public final class Libraries {
 
   private long version;
 
-  /** Another one after every change. */
+  /** Increases with every change. */
   public long version() {
     return version;
   }
 
   /**
-   * The name of a library, which its first line says: {@code #!lua name=mylib}.
+   * Parses the library name from a first line such as {@code #!lua name=mylib}; null if missing.
    *
-   * @return null if it says none
    * @see "redis: src/functions.c, functionExtractLibMetaData"
    */
   public static @Nullable String name(byte[] source) {
@@ -48,14 +47,13 @@ public final class Libraries {
     return null;
   }
 
-  /** Adds a library, in the place of the one with its name. */
+  /** Adds a library, replacing any with the same name. */
   public void put(byte[] source) {
     String name = name(source);
     version++;
     sources.put(name == null ? new String(source, ISO_8859_1) : name, source);
   }
 
-  /** Adds all of others. */
   public void addAll(Libraries others) {
     others.sources.values().forEach(this::put);
   }
@@ -83,7 +81,6 @@ public final class Libraries {
     return sources.size();
   }
 
-  /** Those that are there now. */
   public List<byte[]> sources() {
     return new ArrayList<>(sources.values());
   }

@@ -3,23 +3,22 @@ package io.sentinelha.server.keyspace;
 import io.sentinelha.server.store.KeyBatch;
 
 /**
- * Looks through requests that have arrived and are still to be run, and has their keys touched. It
- * takes the first argument for the key, as it is with nearly every command, and reads no more of
- * the protocol than that needs: whatever it does not understand it leaves to those who run it.
+ * Scans pipelined requests that have not run yet and prefetches their keys into the CPU cache. It
+ * assumes that the first argument is the key, and stops at anything it cannot parse.
  */
 public final class LookAhead {
   private static final int UNREADABLE = -1;
 
   private final KeyBatch keys = new KeyBatch();
 
-  /** Behind the number that {@link #number} has read. */
+  /** The offset after the line that {@link #number} last parsed. */
   private int next;
 
   /**
-   * Touches the keys of some of the requests in {@code bytes[from, to)}.
+   * Prefetches the keys of the first requests in {@code bytes[from, to)}.
    *
-   * @param from where a request begins
-   * @return up to where they were looked at: there it is worth to look again
+   * @param from the start of a request
+   * @return the offset at which to call this method again
    */
   public int touch(Database db, byte[] bytes, int from, int to) {
     if (!KeyBatch.helps(db.keys())) {
@@ -38,7 +37,7 @@ public final class LookAhead {
     return at;
   }
 
-  /** Takes note of the key of a request; returns where it ends. */
+  /** Adds a request's key to the batch; returns the end of the request. */
   private int request(byte[] bytes, int from, int to) {
     int count = number(bytes, from, to, '*');
     if (count < 2) {
@@ -62,7 +61,7 @@ public final class LookAhead {
     return at;
   }
 
-  /** The number of a line that begins with a certain sign. */
+  /** Parses a RESP length line that starts with the given type byte. */
   private int number(byte[] bytes, int from, int to, char sign) {
     if (from >= to || bytes[from] != sign) {
       return UNREADABLE;

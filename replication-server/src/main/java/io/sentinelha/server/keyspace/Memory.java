@@ -3,10 +3,10 @@ package io.sentinelha.server.keyspace;
 import io.sentinelha.resp.server.CommandServer;
 import io.sentinelha.server.store.arena.Pages;
 
-/** How much memory is used, about, and by what. */
+/** Estimates the memory used by the dataset and by clients, and releases spare pages. */
 public final class Memory {
 
-  /** Of each tenth of a second, for returning pages to the system. */
+  /** Time spent returning pages to the operating system in each 100 ms cron run. */
   private static final long FREEING_NANOS = 2_000_000;
 
   private final CommandServer server;
@@ -26,7 +26,7 @@ public final class Memory {
     return pages;
   }
 
-  /** Bytes of items and tables, and of what clients have pending. */
+  /** Bytes of items, hash tables and client buffers. */
   public long used() {
     long used = clientBytes;
     for (int i = 0; i < databases.size(); i++) {
@@ -41,18 +41,17 @@ public final class Memory {
     return databases.stream().mapToLong(Database::bytes).sum();
   }
 
-  /** The most that {@link #used} was when somebody looked, ten times a second. */
+  /** The highest value of {@link #used}, sampled ten times a second. */
   public long peak() {
     peak = Math.max(peak, used());
     return peak;
   }
 
-  /** See {@link #peak()}: from here on anew. */
   public void resetPeak() {
     peak = 0;
   }
 
-  /** Bytes of requests and replies that were pending a moment ago. */
+  /** Bytes in client buffers at the last cron run. */
   public long clients() {
     return clientBytes;
   }

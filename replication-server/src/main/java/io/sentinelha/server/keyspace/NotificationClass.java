@@ -1,6 +1,6 @@
 package io.sentinelha.server.keyspace;
 
-/** Kinds of keyspace events, in the order in which notify-keyspace-events lists their letters. */
+/** The classes of keyspace notifications, in the order in which CONFIG GET lists their letters. */
 public enum NotificationClass {
   GENERIC('g', 4),
   STRING('$', 8),
@@ -33,7 +33,7 @@ public enum NotificationClass {
     return letter;
   }
 
-  /** Whether the letter A stands for it too. */
+  /** Whether the alias {@code A} includes this class. */
   boolean isInAll() {
     return this != KEYSPACE && this != KEYEVENT && this != MISS && this != NEW;
   }

@@ -6,7 +6,7 @@ import io.sentinelha.resp.Bytes;
 import io.sentinelha.resp.server.PubSub;
 import java.util.Arrays;
 
-/** Keyspace events: messages on channels named after a key or an event. */
+/** Publishes keyspace notifications on the {@code __keyspace@} and {@code __keyevent@} channels. */
 public final class Notifications {
 
   private final PubSub pubSub;
@@ -16,7 +16,7 @@ public final class Notifications {
     this.pubSub = pubSub;
   }
 
-  /** Publishes an event about a key, if anybody wants this kind. */
+  /** Publishes an event if its class is enabled. */
   public void send(NotificationClass kind, String event, byte[] key, Database db) {
     if ((enabled & kind.bit()) == 0) {
       return;
@@ -36,7 +36,7 @@ public final class Notifications {
     return (enabled & kind.bit()) != 0;
   }
 
-  /** As notify-keyspace-events takes it; refuses unknown letters. */
+  /** Parses a value of {@code notify-keyspace-events}; rejects unknown letters. */
   void enable(String letters) {
     int bits = 0;
     for (int i = 0; i < letters.length(); i++) {
@@ -54,7 +54,7 @@ public final class Notifications {
     enabled = bits;
   }
 
-  /** As CONFIG GET tells it. */
+  /** The value that CONFIG GET returns. */
   String letters() {
     StringBuilder text = new StringBuilder();
     boolean all = true;

@@ -1,27 +1,25 @@
 package io.sentinelha.server.keyspace;
 
 /**
- * Takes every write that had an effect, in the order of execution: the append-only file, replicas.
+ * Receives every effective write in execution order, for the AOF or the replication stream.
  *
- * <p>What arrives is complete: commands are rewritten so that they give the same result elsewhere,
- * the effects of one command stand between MULTI and EXEC if they are several, expired keys come as
- * DEL. Only SELECT is up to the taker, because every stream has its own.
+ * <p>Commands arrive in deterministic form, several effects of one command are wrapped in
+ * MULTI/EXEC, and expired keys arrive as DEL. Each implementation adds its own leading SELECT.
  */
 public interface Propagation {
 
-  /** As {@code db}: the command belongs to no database, and SELECT need not go before it. */
+  /** The {@code db} of a command that needs no SELECT. */
   int NO_DATABASE = -1;
 
-  /** Whether anything is to be offered at all. */
+  /** Whether this sink currently accepts writes. */
   boolean isActive();
 
   /**
-   * Takes some commands that belong together.
+   * Receives the effects of one top-level command.
    *
-   * @param db of the first of them; for a change of database in between, SELECT is among the
-   *     commands
-   * @param lastDb of the last of them: what the stream has selected afterwards
-   * @param bytes arrays of bulk strings; good until this returns
+   * @param db the database of the first command; later changes appear as SELECT commands
+   * @param lastDb the database selected after the last command
+   * @param bytes RESP arrays of bulk strings; valid only during this call
    */
   void write(int db, int lastDb, byte[] bytes, int from, int length);
 }

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the effects of one top-level command and passes them on when it has ended: one effect as
- * it is, several between MULTI and EXEC.
+ * Collects the effects of one top-level command and sends them to the AOF and the replicas when it
+ * ends. Several effects are wrapped in MULTI/EXEC.
  */
 public final class Propagator {
   private static final byte[] MULTI = "*1\r\n$5\r\nMULTI\r\n".getBytes(ISO_8859_1);
@@ -24,7 +24,7 @@ public final class Propagator {
   private boolean isMuted;
   private boolean isClosed;
 
-  /** Of the first effect, and of the last. */
+  /** The databases of the first and the last effect. */
   private int firstDb = Propagation.NO_DATABASE;
 
   private int lastDb = Propagation.NO_DATABASE;
@@ -33,17 +33,16 @@ public final class Propagator {
     sinks.add(sink);
   }
 
-  /** Whether effects are left out, because a script wants that. */
+  /** Suppresses effects, for a script that calls {@code redis.set_repl(redis.REPL_NONE)}. */
   public void mute(boolean on) {
     isMuted = on;
   }
 
-  /** The server ends in the middle of a command: what it has done so far is never passed on. */
+  /** Stops all flushing. Used when the server shuts down in the middle of a command. */
   public void discard() {
     isClosed = true;
   }
 
-  /** Whether anybody takes effects. */
   public boolean isActive() {
     for (int i = 0; i < sinks.size(); i++) {
       if (sinks.get(i).isActive()) {
@@ -70,7 +69,7 @@ public final class Propagator {
     }
   }
 
-  /** Adds an effect: the request as it came. */
+  /** Adds the unmodified request as an effect. */
   public void also(int db, Args args) {
     if (!isMuted && isActive()) {
       select(db);
@@ -91,7 +90,7 @@ public final class Propagator {
     lastDb = db;
   }
 
-  /** Adds an effect that is not the script's to leave out. */
+  /** Adds an effect even if a script has suppressed propagation. */
   void always(int db, byte[]... command) {
     boolean was = isMuted;
     isMuted = false;
@@ -99,7 +98,7 @@ public final class Propagator {
     isMuted = was;
   }
 
-  /** The running command has ended: its request is its only effect, so nothing needs collecting. */
+  /** Propagates a finished command verbatim, without copying if it has no other effects. */
   public void only(int db, Args args) {
     if (effects > 0 || args.rawStart() < 0) {
       also(db, args);
@@ -113,7 +112,7 @@ public final class Propagator {
     }
   }
 
-  /** The top-level command has ended: passes on what was collected. */
+  /** Sends the collected effects. Call when the top-level command has ended. */
   public void flush() {
 
     if (effects == 0 || isClosed) {

@@ -4,7 +4,7 @@ import io.sentinelha.resp.Bytes;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** Keys that blocked clients wait for and that have changed, in order. */
+/** The queue of modified keys on which clients are blocked. */
 public final class ReadyKeys {
   record Ready(Database db, Bytes key) {}
 

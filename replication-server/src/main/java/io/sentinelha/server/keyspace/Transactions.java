@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** MULTI, EXEC, DISCARD, WATCH. */
+/** Implements MULTI, EXEC, DISCARD and WATCH on top of each client's {@link DataSession}. */
 public final class Transactions {
 
   private static final CommandError ABORTED =
@@ -25,7 +25,6 @@ public final class Transactions {
     this.keys = keys;
   }
 
-  /** From here on the client's commands are queued. */
   public void begin(Client client) {
     DataSession session = DataSession.of(client);
     if (session.queue != null) {
@@ -35,7 +34,7 @@ public final class Transactions {
     session.queuedBytes = 0;
   }
 
-  /** Forgets queue and watched keys. */
+  /** Drops the queued commands and the watched keys. */
   public void discard(Client client) {
     DataSession session = DataSession.of(client);
     session.queue = null;
@@ -49,11 +48,7 @@ public final class Transactions {
     session.queueBroken = session.queue != null;
   }
 
-  /**
-   * Forgets queue and watched keys because EXEC itself is refused.
-   *
-   * @return what the client is told
-   */
+  /** Discards the transaction because EXEC itself was rejected; returns the error reply. */
   public CommandError abort(Client client, CommandError reason) {
     discard(client);
     String text = reason.text();
@@ -62,7 +57,6 @@ public final class Transactions {
             + (text.startsWith("ERR ") ? text.substring(4) : text));
   }
 
-  /** Watches a key. */
   public void watch(Client client, Bytes key) {
     DataSession session = DataSession.of(client);
     Database db = session.db();
@@ -76,7 +70,6 @@ public final class Transactions {
     db.watchers.computeIfAbsent(key, k -> new LinkedHashSet<>()).add(client);
   }
 
-  /** Forgets watched keys. */
   public void unwatch(Client client) {
     DataSession session = DataSession.of(client);
     for (Watched each : session.watched) {
@@ -90,7 +83,6 @@ public final class Transactions {
     session.watchedChanged = false;
   }
 
-  /** Runs what was queued. */
   public void exec(Call call) {
     Client client = call.client();
     DataSession session = DataSession.of(client);
@@ -113,7 +105,7 @@ public final class Transactions {
     executor.runAll(client, queue);
   }
 
-  /** Whether a watched key that was there has expired since, though nobody has removed it yet. */
+  /** Whether a watched key has expired since WATCH without having been removed yet. */
   private boolean hasExpired(Watched watched) {
     if (watched.wasExpired()) {
       return false;

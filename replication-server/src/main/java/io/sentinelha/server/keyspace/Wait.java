@@ -11,15 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a blocked client waits for.
+ * The request of a blocked client and the conditions that unblock it.
  *
- * @param command run again when one of the keys is ready
- * @param args of its request
- * @param keys in the order of the request; empty when it waits for something else
- * @param type what must stand behind a key; a key of another type wakes nobody
- * @param gone whether it is also woken when nothing of that type stands behind a key any more
- * @param onTimeout writes the reply when the time is over
- * @param timer null to wait for ever
+ * @param keys in request order; empty if the client is not waiting on keys
+ * @param type the type that a key must have to wake the client
+ * @param gone whether deleting the key or changing its type also wakes the client
+ * @param timer null if there is no timeout
  */
 record Wait(
     Command command,

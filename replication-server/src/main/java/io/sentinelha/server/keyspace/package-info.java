@@ -1,6 +1,6 @@
 /**
- * Databases and the rules about their keys: expiry, eviction, blocking, transactions, and who hears
- * of a change.
+ * Databases and the behaviour of their keys: expiry, eviction, blocking, transactions,
+ * notifications and propagation.
  */
 @NullMarked
 package io.sentinelha.server.keyspace;

@@ -8,22 +8,21 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table that grows a piece at a time. A directory, indexed by the leading bits of the hash,
- * points to {@link Segment}s; one that is full is split in two by its next bit, which moves some
- * hundred items and never more, whatever the size of the table. When both halves of a former split
- * have become nearly empty they are joined again.
+ * The hash table of a database's keys, using extendible hashing so that it never rehashes
+ * everything at once. A directory indexed by the leading hash bits points to {@link Segment}s. A
+ * full segment is split in two, which moves a few hundred items; nearly empty siblings are merged.
  *
- * <p>It holds addresses; {@link Keyspace} knows what stands there. Owned by one thread. A snapshot
- * sees the table as it was when it began: an item is handed over before its first change.
+ * <p>The table stores only addresses, which {@link Keyspace} resolves. It is confined to one
+ * thread. A snapshot is point-in-time: each item is emitted before its first change.
  */
 public abstract class BucketTable {
 
-  /** Two halves that together have fewer items are joined. */
+  /** Sibling segments with fewer items in total are merged. */
   private static final int SPARSE = Segment.FULL / 3;
 
   private static final long POSITIONS = 1L << 32;
 
-  /** Of the logarithm of the number of segments, which take 10 kB each. */
+  /** Presizing allocates at most two to this power segments, of 10 kB each. */
   private static final int MOST_EXPECTED = 10;
 
   private Segment[] directory;
@@ -36,13 +35,13 @@ public abstract class BucketTable {
   private long segments = 1;
   private final Handover handover = new Handover();
 
-  /** Position of the first segment that the snapshot has not walked through. */
+  /** The position of the first segment that the snapshot has not visited. */
   private long walked;
 
-  /** Left over from the last split. */
+  /** The segment freed by the last split, kept for reuse. */
   private @Nullable Segment spare;
 
-  @SuppressWarnings("UnusedVariable") // Written so that the reads cannot be left out.
+  @SuppressWarnings("UnusedVariable") // Keeps the JIT from removing the prefetch reads.
   private int prefetched;
 
   private long foundHash;
@@ -54,36 +53,32 @@ public abstract class BucketTable {
     directory = new Segment[] {new Segment(0)};
   }
 
-  /** The hash of an item's key. */
   abstract long hashAt(long address);
 
-  /** Whether the item has this key. */
   abstract boolean matches(long address, byte[] key, int from, int length);
 
   /** When the item expires; {@link Items#NEVER} if never. */
   abstract long expireAt(long address);
 
-  /** Reads a little of an item, to bring it into the processor's cache. */
+  /** Reads part of an item to bring it into the CPU cache. */
   abstract int prefetch(long address);
 
-  /** The item, for reading. */
   abstract Object item(long address);
 
   public final long size() {
     return size;
   }
 
-  /** Items that expire. */
   public final long expiring() {
     return expiring;
   }
 
-  /** Bytes of the table itself, about. */
+  /** Approximate bytes of the table itself. */
   public final long memory() {
     return segments * (Segment.SLOTS * 9L + Segment.BUCKETS * 4L + 128) + 4L * directory.length;
   }
 
-  /** Looks a key up and remembers its place, or the place where it would be. */
+  /** Looks up a key and remembers its slot for the next operation. */
   final boolean locate(long hash, byte[] key, int from, int length) {
     foundHash = hash;
     foundIndex = index(hash);
@@ -107,12 +102,12 @@ public abstract class BucketTable {
     return found().address(foundSlot);
   }
 
-  /** Before the item that was found changes. */
+  /** Call before modifying the item that was found, so that a running snapshot emits it first. */
   public final void touch() {
     handover.touch(found(), foundSlot);
   }
 
-  /** The same item stands elsewhere. */
+  /** Records that an item moved to another address. */
   final void readdress(long hash, long from, long to) {
     Segment segment = segment(hash);
     segment.readdress(segment.slotOf(hash, from), to);
@@ -122,7 +117,7 @@ public abstract class BucketTable {
     found().readdress(foundSlot, address);
   }
 
-  /** Another item with the same key; {@link #touch} comes first. */
+  /** Replaces the item that was found. Call {@link #touch} first. */
   final void replaceFound(long address, long expireAt) {
     Segment segment = found();
     expiring -= segment.expiringCount();
@@ -143,7 +138,7 @@ public abstract class BucketTable {
     }
   }
 
-  /** Adds an item with the key that was not found. */
+  /** Inserts an item under the key that the last lookup did not find. */
   final void insert(long address, long expireAt) {
     long hash = foundHash;
     Segment segment = directory[index(hash)];
@@ -165,7 +160,6 @@ public abstract class BucketTable {
     return (int) (hash >>> 1 >>> (63 - depth));
   }
 
-  /** Where an item with this hash stands, if it is there. */
   final Segment segment(long hash) {
     return directory[index(hash)];
   }
@@ -179,10 +173,7 @@ public abstract class BucketTable {
     return index(hash) & -span(segment);
   }
 
-  /**
-   * So many items will be added to the empty table, if whoever says so is right: then they need not
-   * be moved while it grows. A number that is not true costs some megabytes at most.
-   */
+  /** Presizes an empty table to avoid splits. A wrong count wastes at most a few megabytes. */
   public final void expect(long items) {
     int wanted = 0;
     while (wanted < MOST_EXPECTED && ((Segment.FULL * 3L / 4) << wanted) < items) {
@@ -256,17 +247,16 @@ public abstract class BucketTable {
     Arrays.fill(directory, start, start + 2 * span, both);
   }
 
-  // --- Walking through all items ---
+  // --- Iteration ---
 
   /**
-   * Hands over the items of one bucket.
+   * One step of SCAN: emits the items of one bucket.
    *
-   * <p>Every item that is there from the first call (with cursor 0) to the last (which returns 0)
-   * is handed over at least once, however the table changes in between: cursors count through the
-   * 64 home buckets and, within each, through the hashes in order, and splits and joins change
+   * <p>Every item present for the whole iteration is emitted at least once. The cursor runs through
+   * the 64 home buckets and, within each, through the hashes in order; splits and merges change
    * neither.
    *
-   * @return where to go on; 0 when everything was seen
+   * @return the next cursor; 0 at the end
    */
   public final long scan(long cursor, Consumer<Object> items) {
     int bucket = (int) (cursor >>> 32) & (Segment.BUCKETS - 1);
@@ -291,13 +281,13 @@ public abstract class BucketTable {
     return bucket + 1 == Segment.BUCKETS ? 0 : (bucket + 1L) << 32;
   }
 
-  /** Of the first hash behind a segment that holds this one. */
+  /** The first hash position after the segment that holds this position. */
   private static long positionAfter(Segment segment, long position) {
     long width = POSITIONS >>> segment.depth;
     return (position & -width) + width;
   }
 
-  /** Hands over all items. The table must not change meanwhile. */
+  /** Emits all items. The table must not change meanwhile. */
   public final void forEach(Consumer<Object> items) {
     for (int i = 0; i < directory.length; i += span(directory[i])) {
       for (int slot = 0; slot < Segment.SLOTS; slot++) {
@@ -308,22 +298,21 @@ public abstract class BucketTable {
     }
   }
 
-  /** Any item, each as likely as another; null if there is none. */
+  /** A uniformly random item; null if the table is empty. */
   public final @Nullable Object random(RandomGenerator random) {
     return size == 0 ? null : item(RandomItem.any(directory, size, random));
   }
 
-  /** Any item that expires; null if there is none. */
+  /** A random item with a TTL; null if there is none. */
   public final @Nullable Object randomExpiring(RandomGenerator random) {
     return expiring == 0 ? null : item(RandomItem.expiring(directory, random));
   }
 
   /**
-   * Looks for items that have expired, from a position on, and hands them over; the caller must
-   * remove them.
+   * Emits expired items from a position on. The caller must remove them.
    *
-   * @param most segments to look at, at most
-   * @return the position to go on from; 0 when the end was reached
+   * @param most the maximum number of segments to scan
+   * @return the next position; 0 at the end
    */
   public final long expired(long position, long now, int most, Consumer<Object> items) {
     long at = position;
@@ -351,29 +340,25 @@ public abstract class BucketTable {
       }
     }
     segment.nextExpiry = next;
-    due.forEach(items); // Only now: removing moves records and joins segments.
+    due.forEach(items); // After the loop, because removal moves records and merges segments.
   }
 
   // --- Snapshots ---
 
   /**
-   * Begins a snapshot of the table as it is now. Items are handed over in no order, each once, on
-   * this thread: by {@link #walk}, and ahead of it when they are about to change.
+   * Starts a point-in-time snapshot. Each item is emitted once, on this thread: by {@link #walk},
+   * or earlier if it is about to change.
    */
   public final void beginSnapshot(Consumer<Object> taker) {
     handover.begin(address -> taker.accept(Items.frozen(item(address))));
     walked = 0;
   }
 
-  /**
-   * Hands over the items of some more segments.
-   *
-   * @return whether all were handed over
-   */
+  /** Emits the items of the next segments; returns whether the snapshot is complete. */
   public final boolean walk(int segments) {
     for (int i = 0; i < segments && handover.isWalking(); i++) {
       Segment segment = directory[(int) (walked >>> (32 - depth))];
-      // Reads that do not depend on each other wait for memory together.
+      // Independent reads let the CPU overlap their cache misses.
       for (int slot = 0; slot < Segment.SLOTS; slot++) {
         prefetched += segment.isTaken(slot) ? prefetch(segment.address(slot)) : 0;
       }
@@ -392,7 +377,6 @@ public abstract class BucketTable {
     return handover.isWalking();
   }
 
-  /** Nothing more is handed over. */
   public void endSnapshot() {
     handover.end();
   }

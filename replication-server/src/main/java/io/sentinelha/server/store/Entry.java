@@ -1,7 +1,8 @@
 package io.sentinelha.server.store;
 
 /**
- * A key with a {@link Value}. Short strings have no entry: they are one array, see {@link Items}.
+ * A key with its {@link Value} and expiry time, on the Java heap. Short strings are stored as
+ * single arrays instead; see {@link Items}.
  */
 public final class Entry {
 
@@ -10,19 +11,14 @@ public final class Entry {
   private final long expireAt;
   int access;
 
-  /**
-   * An entry.
-   *
-   * @param key kept, not copied
-   * @param expireAt milliseconds since the epoch; {@link Items#NEVER} for none
-   */
+  /** Does not copy the key. {@code expireAt} is in Unix milliseconds, or {@link Items#NEVER}. */
   public Entry(byte[] key, Value value, long expireAt) {
     this.key = key;
     this.value = value;
     this.expireAt = expireAt;
   }
 
-  /** The key itself; not to be changed. */
+  /** Not a copy; do not modify. */
   public byte[] key() {
     return key;
   }

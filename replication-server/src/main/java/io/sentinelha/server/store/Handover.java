@@ -3,12 +3,15 @@ package io.sentinelha.server.store;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands a snapshot every address once: when the walk comes by, or before its item changes. */
+/**
+ * Tracks which slots a running snapshot has emitted, so that each item is emitted exactly once:
+ * when the scan reaches it or before its first change.
+ */
 final class Handover {
-  /** Null while no snapshot walks. */
+  /** Null when no snapshot is running. */
   private @Nullable LongConsumer taker;
 
-  /** Counts snapshots, so that beginning one need not visit the segments. */
+  /** Numbers the snapshots, so that starting one need not reset every segment. */
   private int number;
 
   void begin(LongConsumer addresses) {
@@ -27,7 +30,7 @@ final class Handover {
     taker = null;
   }
 
-  /** Before a slot changes, also a free one: what comes into it is newer than the snapshot. */
+  /** Call before a slot changes. A free slot is marked too, so the snapshot skips its new item. */
   void touch(Segment segment, int slot) {
     LongConsumer to = taker;
     if (to != null && segment.markHanded(number, slot) && segment.isTaken(slot)) {
@@ -35,7 +38,7 @@ final class Handover {
     }
   }
 
-  /** An item has gone to another segment. */
+  /** Carries the mark over when an item moves to another segment. */
   void moved(Segment from, int fromSlot, Segment to, int toSlot) {
     if (taker != null && !from.markHanded(number, fromSlot)) {
       to.markHanded(number, toSlot);

@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Gives addresses to the entries that are Java objects, so that the table holds numbers only. */
+/** Assigns addresses to on-heap entries, so that the hash table stores only numbers. */
 final class HeapEntries {
-  /** In chunks, so that growing never copies many. */
+  /** Entries are stored in chunks, so that growing copies little. */
   private static final int CHUNK = 1024;
 
   private final List<@Nullable Entry[]> entries = new ArrayList<>();
 
-  /** For each free place the next one. */
+  /** The free list: for each free index, the next one. */
   private final List<int[]> links = new ArrayList<>();
 
   private int firstFree;

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.function.IntFunction;
 
 /**
- * An item is a key with its value: for a short string a copy of its {@linkplain Records record},
- * else an {@link Entry}.
+ * Accessors for items. An item is a key with its value: a {@code byte[]} {@linkplain Records
+ * record} for a short string, otherwise an {@link Entry}.
  */
 public final class Items {
 
@@ -17,16 +17,12 @@ public final class Items {
   /** A string whose record would be larger is an {@link Entry} with a {@link LongString}. */
   public static final int LARGEST_RECORD = Arena.LARGEST;
 
-  /** Of an entry with its key's array and its address, beside the content. */
+  /** Bytes of an entry, its key's array header and its address. */
   private static final int ENTRY_OVERHEAD = 56;
 
   private Items() {}
 
-  /**
-   * A string.
-   *
-   * @param raw whether it was made by changing a string in place, which OBJECT ENCODING tells
-   */
+  /** Creates a string item. {@code raw} marks a string modified in place, for OBJECT ENCODING. */
   public static Object string(Slice key, Slice text, long expireAt, boolean raw) {
     return string(
         key.array(),
@@ -40,9 +36,7 @@ public final class Items {
         ReusedArrays.NONE);
   }
 
-  /**
-   * As {@link #string(Slice, Slice, long, boolean)}; a short one is made in one of these arrays.
-   */
+  /** Creates a string item, taking the array for a short one from {@code arrays}. */
   public static Object string(
       byte[] key,
       int keyStart,
@@ -66,10 +60,7 @@ public final class Items {
     return record;
   }
 
-  /**
-   * Writes another text over that of a long string, if it is about as long and nobody else has it;
-   * returns whether it was.
-   */
+  /** Overwrites a long string in place if the size is similar and no snapshot shares it. */
   public static boolean overwriteLong(Object old, byte[] text, int from, int length) {
     return length > LARGEST_RECORD
         && ((LongString) ((Entry) old).value()).overwrite(text, from, length);
@@ -91,7 +82,6 @@ public final class Items {
     return ((Entry) item).expireAt();
   }
 
-  /** The same with another time of expiry. */
   public static Object withExpireAt(Object item, long expireAt) {
     if (item instanceof byte[] record) {
       Slice key = new Slice(record, Records.keyStart(record), Records.keyLength(record));
@@ -105,7 +95,7 @@ public final class Items {
     return changed;
   }
 
-  /** The state of this moment, for another thread; see {@link Value#frozen}. */
+  /** A point-in-time view for another thread; see {@link Value#frozen}. */
   public static Object frozen(Object item) {
     if (item instanceof byte[]) {
       return item;
@@ -116,7 +106,6 @@ public final class Items {
     return twin;
   }
 
-  /** The same under another key. */
   public static Object withKey(Object item, Slice key, long expireAt) {
     if (item instanceof byte[]) {
       return string(key, text(item), expireAt, isRaw(item));
@@ -133,7 +122,7 @@ public final class Items {
     return ((Entry) item).key().clone();
   }
 
-  /** Its key where it stands. */
+  /** The key, without copying. */
   public static Slice keySlice(Object item) {
     if (item instanceof byte[] record) {
       return new Slice(record, Records.keyStart(record), Records.keyLength(record));
@@ -150,7 +139,7 @@ public final class Items {
     return hash.hash(key, 0, key.length);
   }
 
-  /** The text of a string, where it stands: not to be changed, and not to be kept. */
+  /** The bytes of a string, without copying. Do not modify or retain them. */
   public static Slice text(Object string) {
     if (string instanceof byte[] record) {
       int start = Records.valueStart(record);
@@ -171,7 +160,6 @@ public final class Items {
     return string instanceof byte[] record ? Records.valueStart(record) : 0;
   }
 
-  /** The length of a string. */
   public static int textLength(Object string) {
     if (string instanceof byte[] record) {
       return record.length - Records.valueStart(record);
@@ -179,12 +167,12 @@ public final class Items {
     return (int) ((Entry) string).value().size();
   }
 
-  /** Whether a string was made by changing another in place. */
+  /** Whether OBJECT ENCODING must report {@code raw}: the string is long or was edited in place. */
   public static boolean isRaw(Object string) {
     return !(string instanceof byte[] record) || Records.is(record, Records.RAW);
   }
 
-  /** When it was last used, or how often: 24 bits whose meaning is the caller's. */
+  /** The 24 bits of LRU or LFU data. */
   public static int access(Object item) {
     if (item instanceof byte[] record) {
       return Records.access(record);
@@ -192,7 +180,6 @@ public final class Items {
     return ((Entry) item).access;
   }
 
-  /** See {@link #access(Object)}. */
   public static void access(Object item, int bits) {
     if (item instanceof byte[] record) {
       Records.access(record, bits);
@@ -201,7 +188,7 @@ public final class Items {
     }
   }
 
-  /** Bytes of memory, about, without the slot. A collection that can be packed counts as packed. */
+  /** Approximate bytes, excluding the table slot. A packable collection counts as packed. */
   public static long memory(Object item) {
     if (item instanceof byte[] record) {
       return Arena.memoryFor(record.length);

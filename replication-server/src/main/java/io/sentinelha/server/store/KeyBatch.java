@@ -3,17 +3,16 @@ package io.sentinelha.server.store;
 import java.util.Arrays;
 
 /**
- * Keys that will be looked up one after the other, touched together beforehand. A lookup in a large
- * table waits for memory three times, one access after the other; those of several keys do not
- * depend on each other, so the processor waits for them at the same time.
+ * Prefetches the memory that a batch of upcoming key lookups will need. One lookup in a large table
+ * takes three dependent cache misses; the CPU can overlap those of different keys.
  *
- * <p>A hint and nothing more: a key that is named in vain costs a little time.
+ * <p>This is only a hint: prefetching a wrong key costs a little time and nothing else.
  */
 public final class KeyBatch {
-  /** More accesses than this are not under way at the same time. */
+  /** The CPU does not overlap more memory accesses than this. */
   public static final int MOST = 16;
 
-  /** A table of fewer items is in the processor's own memory anyway. */
+  /** A table with fewer items fits in the CPU cache. */
   private static final long WORTH_IT = 1 << 14;
 
   private final int[] starts = new int[MOST];
@@ -22,10 +21,9 @@ public final class KeyBatch {
   private final long[] addresses = new long[MOST];
   private int count;
 
-  /** Kept so that the accesses cannot be left out. */
+  /** Keeps the JIT from removing the prefetch reads. */
   private long seen;
 
-  /** Whether it is of any use for a table. */
   public static boolean helps(Keyspace table) {
     return table.size() >= WORTH_IT;
   }
@@ -34,9 +32,7 @@ public final class KeyBatch {
     return count == MOST;
   }
 
-  /**
-   * Names a key by its place; refused by an exception if the batch {@linkplain #isFull is full}.
-   */
+  /** Adds a key by its offset. Throws if the batch {@linkplain #isFull is full}. */
   public void add(int start, int length) {
     starts[count] = start;
     lengths[count] = length;
@@ -58,10 +54,10 @@ public final class KeyBatch {
   }
 
   /**
-   * Touches what lookups of the keys of these items will need.
+   * Prefetches for the keys of these items.
    *
-   * @param items others than items may be among them
-   * @param to at most {@link #MOST} behind {@code from}
+   * @param items elements that are not items are skipped
+   * @param to at most {@code from} plus {@link #MOST}
    */
   public void touch(Keyspace table, Object[] items, int from, int to) {
     if (!helps(table)) {
@@ -83,7 +79,7 @@ public final class KeyBatch {
     seen = sum;
   }
 
-  /** Touches what the lookups of these keys in {@code bytes} will need, and begins a new batch. */
+  /** Prefetches for the added keys, which lie in {@code bytes}, and clears the batch. */
   public void touch(Keyspace table, byte[] bytes) {
     long sum = seen;
     for (int i = 0; i < count; i++) {

@@ -9,15 +9,15 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one database, with their values. Short strings and small collections are {@link
- * Records} in an {@link Arena}; the rest are Java objects.
+ * Stores the keys and values of one database. Short strings and small collections are {@link
+ * Records} in an off-heap {@link Arena}; everything else is a Java object.
  *
- * <p>Work goes in two steps: {@link #find} looks a key up and remembers its place, then {@link
- * #put} or {@link #remove} acts on that place. Of a short string the caller gets a copy. A small
- * collection is opened: it is an object like a large one until {@link #settle} packs it again.
+ * <p>{@link #find} looks up a key and remembers its slot, on which {@link #put} or {@link #remove}
+ * then acts. It returns a copy of a short string. It unpacks ("opens") a small collection into an
+ * object, until {@link #settle} packs it again.
  */
 public final class Keyspace extends BucketTable {
-  /** So many collections stay open, so that busy ones are not packed after every command. */
+  /** This many collections stay unpacked, so that hot ones are not repacked after every command. */
   private static final int KEPT_OPEN = 32;
 
   private record Open(long hash, long address, Entry entry) {}
@@ -36,17 +36,17 @@ public final class Keyspace extends BucketTable {
     this.arena = new Arena(pages, (from, to) -> readdress(hashAt(to), from, to));
   }
 
-  /** Bytes of all keys and values, about, without the table. */
+  /** Approximate bytes of all keys and values, excluding the hash table. */
   public long bytes() {
     return bytes;
   }
 
-  /** A value has been changed in place, by so much of {@link Items#memory}. */
+  /** Accounts for the change in {@link Items#memory} of a value modified in place. */
   public void resized(long difference) {
     bytes += difference;
   }
 
-  /** Looks a key up and remembers its place, or the place where it would be. */
+  /** Looks up a key and remembers its slot for the next operation. */
   public @Nullable Object find(byte[] key, int from, int length) {
     return find(key, from, length, ReusedArrays.NONE);
   }
@@ -74,7 +74,7 @@ public final class Keyspace extends BucketTable {
     return entry;
   }
 
-  /** Notes a use of the item that was found; see {@link Items#access(Object)}. */
+  /** Updates the LRU or LFU bits of the item that was found. */
   public void access(Object item, int bits) {
     Items.access(item, bits);
     if (item instanceof byte[]) {
@@ -128,14 +128,14 @@ public final class Keyspace extends BucketTable {
     }
   }
 
-  /** Packs the collections that have been open longest. Nobody may hold on to a value. */
+  /** Packs the collections that were opened first. Callers must not retain any value. */
   public void settle() {
     while (open.size() > KEPT_OPEN) {
       pack(open.remove());
     }
   }
 
-  /** As {@link #settle}, for all of them. */
+  /** Packs all open collections. */
   public void settleAll() {
     while (!open.isEmpty()) {
       pack(open.remove());
@@ -151,11 +151,11 @@ public final class Keyspace extends BucketTable {
       readdress(one.hash(), one.address(), store(record));
       free(one.address());
     } catch (OutOfMemoryError noPage) {
-      open.clear(); // They serve as well where they are, and the command that has just run stands.
+      open.clear(); // They work unpacked too, and the command that just ran must not fail.
     }
   }
 
-  /** Gives the memory back, as soon as no snapshot needs it. Not to be used afterwards. */
+  /** Releases the memory once no snapshot needs it. Do not use the keyspace afterwards. */
   public void discard() {
     discarded = true;
     if (!isInSnapshot()) {

@@ -3,9 +3,7 @@ package io.sentinelha.server.store;
 import io.sentinelha.resp.Slice;
 import java.util.Arrays;
 
-/**
- * A string too long for a record. It grows in place, with room to spare once it was appended to.
- */
+/** A string value too long for an off-heap record. It grows in place, with spare capacity. */
 public final class LongString implements Value {
 
   private static final int ARRAY_OVERHEAD = 16;
@@ -13,20 +11,15 @@ public final class LongString implements Value {
   private byte[] content;
   private int length;
 
-  /** Whether a frozen twin has the same array, so that it must be copied before it changes. */
+  /** Whether a snapshot shares the array, which must then be copied before a write. */
   private boolean shared;
 
-  /**
-   * A string.
-   *
-   * @param content kept, not copied
-   */
+  /** Does not copy the array. */
   public LongString(byte[] content) {
     this.content = content;
     this.length = content.length;
   }
 
-  /** Its text, where it stands. */
   public Slice slice() {
     return new Slice(content, 0, length);
   }
@@ -35,7 +28,7 @@ public final class LongString implements Value {
     return content;
   }
 
-  /** Writes bytes at a position; what lies between the end and it becomes zeros. */
+  /** Writes bytes at an offset, filling any gap with zeros. */
   public void write(int at, Slice text) {
     int end = Math.max(length, at + text.length());
     if (shared || end > content.length) {
@@ -44,13 +37,13 @@ public final class LongString implements Value {
       shared = false;
     }
     if (at > length) {
-      Arrays.fill(content, length, at, (byte) 0); // A longer text may have stood there.
+      Arrays.fill(content, length, at, (byte) 0); // May hold the rest of a longer string.
     }
     System.arraycopy(text.array(), text.start(), content, at, text.length());
     length = end;
   }
 
-  /** Becomes another text, if that fits without much room left over; returns whether it did. */
+  /** Replaces the content in place if it fills at least half the array; returns whether it did. */
   boolean overwrite(byte[] text, int from, int size) {
     if (shared || size > content.length || size < content.length / 2) {
       return false;

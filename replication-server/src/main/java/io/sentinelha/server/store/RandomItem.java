@@ -2,15 +2,15 @@ package io.sentinelha.server.store;
 
 import java.util.random.RandomGenerator;
 
-/** Draws addresses from the segments of a {@link BucketTable}. */
+/** Picks random item addresses from a {@link BucketTable}, for RANDOMKEY and eviction. */
 final class RandomItem {
 
-  /** Drawing slots until one is taken is quicker than counting, unless so few of them are. */
+  /** Below this many items per segment, counting is faster than probing random slots. */
   private static final int FEW = Segment.SLOTS / 32;
 
   private RandomItem() {}
 
-  /** Any item, each as likely as another; there must be one. */
+  /** A uniformly random item. The table must not be empty. */
   static long any(Segment[] directory, long size, RandomGenerator random) {
     while (true) {
       Segment segment = directory[random.nextInt(directory.length)];
@@ -46,7 +46,7 @@ final class RandomItem {
     return directory.length >> segment.depth;
   }
 
-  /** Any item that expires; there must be one. */
+  /** A random item with a TTL. There must be one. */
   static long expiring(Segment[] directory, RandomGenerator random) {
     int start = random.nextInt(directory.length);
     for (int i = 0; i < directory.length; i++) {

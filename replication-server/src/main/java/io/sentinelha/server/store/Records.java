@@ -8,12 +8,12 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a key with a short value: flags (1 byte), last use (3), length of the key (1, or 4
- * above 255), time of expiry (8, if it has one), key, and the text of a string or a packed
- * collection. A record is read in an array, or where it stands in a page.
+ * The binary format of a key with a short value: flags (1 byte), LRU or LFU bits (3), key length
+ * (1, or 4 above 255), expiry time (8, if set), key, then a string or a packed collection. A record
+ * can be read from an array or directly from an arena page.
  */
 final class Records {
-  /** A string that was changed in place, which OBJECT ENCODING tells. */
+  /** Flags a string modified in place, for OBJECT ENCODING. */
   static final int RAW = 4;
 
   /** A collection; see {@link Value#pack}. */
@@ -30,12 +30,11 @@ final class Records {
 
   private Records() {}
 
-  /** The length of a record with such a key and value. */
   static long length(int keyLength, long expireAt, int valueLength) {
     return (long) keyStart(flags(keyLength, expireAt)) + keyLength + valueLength;
   }
 
-  /** Writes all but the value, and returns where that goes. */
+  /** Writes the header and the key; returns the offset of the value. */
   static int begin(byte[] record, int kind, byte[] key, int from, int length, long expireAt) {
     int flags = kind | flags(length, expireAt);
     INTS.set(record, 0, flags);
@@ -120,7 +119,7 @@ final class Records {
     return same == length;
   }
 
-  /** The length of an entry's record; above {@link Arena#LARGEST} if it has none. */
+  /** The record length of an entry; above {@link Arena#LARGEST} if it cannot be packed. */
   static long packedLength(Entry entry) {
     return length(entry.key.length, entry.expireAt(), entry.value().packedLength());
   }
@@ -139,7 +138,7 @@ final class Records {
     return record;
   }
 
-  /** The entry keeps the array. */
+  /** The entry takes ownership of the array. */
   static Entry unpack(byte[] record, Unpacker values) {
     Entry entry =
         new Entry(Items.key(record), values.unpack(record, valueStart(record)), expireAt(record));

@@ -2,11 +2,9 @@ package io.sentinelha.server.store;
 
 import java.util.function.IntFunction;
 
-/**
- * Gives the same array for the same length every time, so that frequent commands make no garbage.
- */
+/** Caches one byte array per length, so that frequent commands do not allocate. */
 public final class ReusedArrays implements IntFunction<byte[]> {
-  /** Gives a new array every time. */
+  /** Allocates a new array on every call. */
   public static final IntFunction<byte[]> NONE = byte[]::new;
 
   private final byte[][] byLength = new byte[1024][];

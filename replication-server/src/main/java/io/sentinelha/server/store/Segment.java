@@ -7,10 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a {@link BucketTable}: 64 buckets of 16 slots, open addressing by whole buckets. An
- * item stands in its home bucket or, if that is full, in one of the next. Every bucket counts the
- * items that had to pass it, so a search ends at the first bucket that nobody passed, and removing
- * leaves no marks behind.
+ * A fixed-size part of a {@link BucketTable}: 64 buckets of 16 slots, with linear probing by
+ * bucket. Each bucket counts the items that overflowed past it, so a lookup stops at the first
+ * bucket with a count of zero and removal needs no tombstones.
  */
 final class Segment {
 
@@ -18,12 +17,12 @@ final class Segment {
   static final int WIDTH = 16;
   static final int SLOTS = BUCKETS * WIDTH;
 
-  /** More items than this are not taken: searches would become long. */
+  /** The maximum load; above it, probe sequences become long. */
   static final int FULL = SLOTS / 8 * 7;
 
   static final int NONE = -1;
 
-  /** So many leading bits of each hash are kept, so that a split need not read the keys. */
+  /** This many leading hash bits are stored, so that a split need not read the keys. */
   static final int KEPT_BITS = 18;
 
   private static final long KEPT = -1L << (Long.SIZE - KEPT_BITS);
@@ -46,17 +45,17 @@ final class Segment {
 
   private final short[] passed = new short[BUCKETS];
 
-  /** One bit per slot that the snapshot with this number has, or does not need. */
+  /** One bit per slot that the current snapshot has emitted or must skip. */
   private final long[] handed = new long[SLOTS / 64];
 
   private int snapshot;
 
-  /** One bit per slot whose item expires; null as long as there was none. */
+  /** One bit per slot whose item has a TTL; null until there is one. */
   private long @Nullable [] expiring;
 
   private int expiringCount;
 
-  /** No item expires before. */
+  /** A lower bound for the expiry times in this segment. */
   long nextExpiry = Long.MAX_VALUE;
 
   int size;
@@ -114,7 +113,7 @@ final class Segment {
     return equal == 0 ? base : base + 8 + (Long.numberOfTrailingZeros(equal) >>> 3);
   }
 
-  /** The slot that a new item with this hash shall have; {@link #take} must follow. */
+  /** Finds a free slot for this hash; {@link #take} must follow. */
   int room(long hash) {
     int bucket = home(hash);
     for (int i = 0; i < BUCKETS; i++) {
@@ -190,7 +189,7 @@ final class Segment {
     return NONE;
   }
 
-  /** The slot of the expiring item with this number among them; there must be as many. */
+  /** The slot of the item with this rank among those with a TTL. */
   int expiringAt(int rank) {
     int left = rank;
     for (int word = 0; expiring != null && word < expiring.length; word++) {
@@ -208,7 +207,7 @@ final class Segment {
     throw new IllegalStateException("not more than " + rank + " items expire");
   }
 
-  /** Whether items with this home may stand in the bucket after this one too. */
+  /** Whether any item overflowed past this bucket. */
   boolean wasPassed(int bucket) {
     return passed[bucket] != 0;
   }
@@ -225,7 +224,6 @@ final class Segment {
     slots[slot] = (slots[slot] & ~ADDRESS) | address;
   }
 
-  /** The slot of an item that is here. */
   int slotOf(long hash, long address) {
     for (int i = 0; i < SLOTS; i++) {
       int slot = (home(hash) * WIDTH + i) & (SLOTS - 1);
@@ -241,14 +239,14 @@ final class Segment {
     return (slots[slot] & KEPT) | (tags[slot] & 0x7fL) << 6 | home(slots[slot] >>> ADDRESS_BITS);
   }
 
-  /** A time before which the item does not expire; {@link Items#NEVER} if it never does. */
+  /** A lower bound for the item's expiry time; {@link Items#NEVER} if it has no TTL. */
   long earliestExpiry(int slot) {
     return expiring != null && (expiring[slot >>> 6] & (1L << slot)) != 0
         ? nextExpiry
         : Items.NEVER;
   }
 
-  /** Notes that a snapshot has a slot; returns whether that is new. */
+  /** Marks a slot as emitted by a snapshot; returns false if it already was. */
   boolean markHanded(int number, int slot) {
     if (snapshot != number) {
       snapshot = number;
@@ -259,7 +257,7 @@ final class Segment {
     return isNew;
   }
 
-  /** Empties it for another use: a growing table then leaves no garbage. */
+  /** Clears the segment for reuse, so that a growing table creates no garbage. */
   Segment reset(int newDepth) {
     depth = newDepth;
     size = 0;

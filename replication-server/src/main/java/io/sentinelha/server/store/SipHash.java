@@ -6,8 +6,7 @@ import java.nio.ByteOrder;
 import java.util.random.RandomGenerator;
 
 /**
- * A keyed hash (SipHash with one round per word and three at the end): whoever does not know the
- * seed cannot make keys that collide.
+ * SipHash-1-3, a keyed hash: clients that do not know the seed cannot craft colliding keys.
  *
  * @see "https://www.aumasson.jp/siphash/siphash.pdf"
  */
@@ -28,7 +27,6 @@ public final class SipHash {
     return new SipHash(random.nextLong(), random.nextLong());
   }
 
-  /** The hash of a range of bytes. */
   public long hash(byte[] bytes, int from, int length) {
     long v0 = seed0 ^ 0x736f6d6570736575L;
     long v1 = seed1 ^ 0x646f72616e646f6dL;

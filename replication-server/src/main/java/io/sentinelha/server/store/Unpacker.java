@@ -1,8 +1,8 @@
 package io.sentinelha.server.store;
 
-/** The way back from {@link Value#pack}. */
+/** Rebuilds a value from the bytes that {@link Value#pack} wrote. */
 @FunctionalInterface
 public interface Unpacker {
-  /** The value that stands from a place to the end of an array, which it may keep. */
+  /** Reads from an offset to the end of the array. The value may retain the array. */
   Value unpack(byte[] bytes, int from);
 }

@@ -1,39 +1,32 @@
 package io.sentinelha.server.store;
 
 /**
- * What stands behind a key, if it is more than a short string. A value changes in place, on the
- * thread that owns the data; before it changes, whoever changes it has looked its key up for
- * writing, so that a snapshot in progress has taken its {@link #frozen} state.
+ * The value of a key: a collection, a stream or a long string. It is modified in place on the data
+ * thread. Look its key up for writing first, so that a running snapshot can take its {@link
+ * #frozen} state.
  */
 public interface Value {
 
-  /** See {@link #packedLength}. */
   int NOT_PACKED = Integer.MAX_VALUE;
 
   ValueType type();
 
-  /** As OBJECT ENCODING tells it. */
+  /** The name that OBJECT ENCODING returns. */
   String encoding();
 
-  /** Bytes of memory, about; asked whenever the key's memory is accounted, so it must be cheap. */
+  /** Approximate bytes. Called on every write, so it must be cheap. */
   long memory();
 
-  /** Elements; a value without any is removed with its key. For a string its length. */
+  /** The number of elements, or the length of a string. */
   long size();
 
-  /** An equal value that shares nothing that changes. */
+  /** An equal value that can be modified independently. */
   Value copy();
 
-  /**
-   * The state of this moment, for another thread: what it returns stays as it is while this value
-   * goes on changing. Takes time that does not grow with the size: parts are shared until they
-   * change.
-   */
+  /** A point-in-time view for another thread. Takes constant time, using copy-on-write. */
   Value frozen();
 
-  /**
-   * Bytes that {@link #pack} writes; {@link #NOT_PACKED} for a form that is not one row of bytes.
-   */
+  /** Bytes that {@link #pack} writes; {@link #NOT_PACKED} if this encoding cannot be packed. */
   default int packedLength() {
     return NOT_PACKED;
   }

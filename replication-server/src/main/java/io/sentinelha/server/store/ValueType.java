@@ -1,6 +1,6 @@
 package io.sentinelha.server.store;
 
-/** What may stand behind a key, with the name that TYPE tells and the number that digests use. */
+/** The Redis data types, with their names for TYPE and SCAN and their codes for DEBUG DIGEST. */
 public enum ValueType {
   STRING("string", 0),
   LIST("list", 1),
@@ -18,12 +18,10 @@ public enum ValueType {
     this.number = number;
   }
 
-  /** As TYPE tells it and SCAN ... TYPE takes it. */
   public String word() {
     return word;
   }
 
-  /** As digests have it. */
   public int number() {
     return number;
   }

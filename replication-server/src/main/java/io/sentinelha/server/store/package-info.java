@@ -1,9 +1,6 @@
 /**
- * What is kept: the table of keys, the records in it, and the values behind keys. Pure data
- * structures, owned by one thread; no sockets, files, threads or clocks, the time comes in as an
- * argument.
- *
- * <p>Depends on the JDK alone.
+ * The in-memory storage: the hash table of keys and their values. These are single-threaded data
+ * structures without I/O; callers pass in the time.
  */
 @NullMarked
 package io.sentinelha.server.store;

@@ -7,19 +7,18 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Small records outside the Java heap, where the collector neither visits nor moves them.
+ * An off-heap slab allocator for small records, which the garbage collector never scans.
  *
- * <p>A record takes a cell of the next size that holds it; sizes are 8 bytes or a sixteenth apart.
- * Cells of one size stand in a row, whose last cells fill the holes as soon as there are a few. So
- * memory follows the data whatever is written, and a write pays for one move at most. A log with a
- * cleaner needs a tenth or more of spare room, and then copies several records for each one
- * written.
+ * <p>A record takes a cell of the smallest size class that fits; classes are 8 bytes or a sixteenth
+ * apart. When a class has a few holes, its last cells are moved into them. Memory therefore tracks
+ * the dataset, and a write costs at most one move. A log-structured store would need 10% or more
+ * spare space and copy several records per write.
  *
- * <p>Records are copied in and out, so no reply and no snapshot ever points at a cell that moves.
- * One thread at a time.
+ * <p>Records are copied in and out, so replies and snapshots never refer to a cell that moves. Not
+ * thread-safe.
  */
 public final class Arena {
-  /** The longest record. */
+  /** The maximum record length. */
   public static final int LARGEST = 4096;
 
   /** Addresses are below this. */
@@ -35,13 +34,12 @@ public final class Arena {
               size -> size + Math.max(8, Integer.highestOneBit(size) / 16))
           .toArray();
 
-  /** The row for a length divided by 8. */
+  /** The size class for each record length divided by 8. */
   private static final byte[] ROWS = rowsByLength();
 
-  /** Holds the addresses. */
+  /** Holds record addresses and is notified when a record moves. */
   @FunctionalInterface
   public interface Owner {
-    /** A record has another address from now on. */
     void moved(long from, long to);
   }
 
@@ -87,7 +85,7 @@ public final class Arena {
     return address;
   }
 
-  /** Writes over a record that takes as much memory; returns false for any other. */
+  /** Overwrites a record of the same size class; returns false if the class differs. */
   public boolean overwrite(long address, byte[] record) {
     if (ROWS[record.length >> 3] != address >>> 32) {
       return false;
@@ -99,7 +97,7 @@ public final class Arena {
     return true;
   }
 
-  /** Copies a record out, into an array that is asked for by its length. */
+  /** Copies a record into an array obtained from {@code arrays}. */
   public byte[] read(long address, IntFunction<byte[]> arrays) {
     ByteBuffer page = page(address);
     int start = start(address);
@@ -108,7 +106,7 @@ public final class Arena {
     return record;
   }
 
-  /** The page of a record, little-endian; not to be kept. */
+  /** The little-endian page that holds a record. Do not retain it. */
   public ByteBuffer page(long address) {
     return row(address).page((int) address);
   }
@@ -118,7 +116,7 @@ public final class Arena {
     return row(address).offset((int) address) + HEADER;
   }
 
-  /** Frees a record. Others may move, so the owner must have forgotten this address already. */
+  /** Frees a record. Others may move, so the owner must already have dropped this address. */
   public void free(long address) {
     Cells row = row(address);
     if (row.free((int) address)) {

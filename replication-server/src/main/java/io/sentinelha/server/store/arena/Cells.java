@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The cells of one size: a row over as many pages as it needs, with few holes. */
+/** The cells of one size class of an {@link Arena}, kept nearly contiguous across pages. */
 final class Cells {
-  /** Under steady writes holes are taken again before there are so many, and nothing moves. */
+  /** Under steady writes, holes are reused before this limit and no compaction is needed. */
   private static final int MOST_HOLES = 64;
 
   private static final int FIRST_CELLS = 4;
@@ -19,7 +19,7 @@ final class Cells {
   private final int[] holes = new int[MOST_HOLES];
   private int holeCount;
 
-  /** Cells of the row, holes included. */
+  /** The number of cells in use, including holes. */
   private int end;
 
   private int capacity;
@@ -48,7 +48,7 @@ final class Cells {
     return end++;
   }
 
-  /** The first page begins small, so that a database with few keys takes little. */
+  /** The first page starts small, so that a database with few keys uses little memory. */
   private void grow() {
     if (capacity >= perPage) {
       int more = Math.addExact(capacity, perPage);

@@ -9,12 +9,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory outside the Java heap for all arenas of a server. Whole pages that come back are reused,
- * and returned to the system a few at a time. Thread-safe: a helper fills arenas during a full
- * sync.
+ * The pool of off-heap pages for all arenas of a server. Returned pages are reused or released
+ * gradually. Thread-safe, because a background thread fills arenas during a full sync.
  */
 public final class Pages {
-  /** A little less than a round size, which leaves room for the header of malloc. */
+  /** Slightly under 512 KiB, to leave space for malloc's header. */
   static final int BYTES = (512 << 10) - 64;
 
   private static final Consumer<ByteBuffer> FREE = freeing();
@@ -27,7 +26,7 @@ public final class Pages {
     return held;
   }
 
-  /** A page with any content; {@link OutOfMemoryError} at the runtime's limit for direct memory. */
+  /** The page may hold old data. Throws {@link OutOfMemoryError} at the direct memory limit. */
   ByteBuffer take(int bytes) {
     ByteBuffer page = bytes == BYTES ? nextSpare() : null;
     if (page == null) {
@@ -37,7 +36,7 @@ public final class Pages {
     return page;
   }
 
-  /** The caller must drop its reference: reading a freed page ends the process. */
+  /** The caller must drop its reference: reading a freed page crashes the JVM. */
   synchronized void giveBack(ByteBuffer page) {
     if (page.capacity() == BYTES) {
       spare.push(page);
@@ -68,9 +67,7 @@ public final class Pages {
     return spare.poll();
   }
 
-  /**
-   * Java 17 has no supported way to free a buffer at once. Without this one the collector does it.
-   */
+  /** Java 17 has no supported API to free a buffer at once. The fallback is garbage collection. */
   private static Consumer<ByteBuffer> freeing() {
     try {
       Class<?> type = Class.forName("sun.misc.Unsafe");

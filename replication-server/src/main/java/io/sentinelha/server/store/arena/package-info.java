@@ -1,4 +1,4 @@
-/** Memory outside the Java heap for small records. Knows nothing of their content. */
+/** An off-heap allocator for small records, which it treats as opaque bytes. */
 @NullMarked
 package io.sentinelha.server.store.arena;
 

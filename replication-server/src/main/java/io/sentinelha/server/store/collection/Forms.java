@@ -6,8 +6,8 @@ import io.sentinelha.server.store.Value;
 import java.util.random.RandomGenerator;
 
 /**
- * How collections are kept: up to which size in the packed form. One for all collections of a
- * server; changing a limit concerns later changes of collections, what is packed stays packed.
+ * The size limits up to which collections use a compact encoding, such as {@code
+ * hash-max-listpack-entries}. A new limit applies when a collection is next modified.
  */
 public final class Forms implements Unpacker {
 
@@ -22,43 +22,29 @@ public final class Forms implements Unpacker {
   int zsetValue = 64;
   private int listNode = -2;
 
-  /** With the limits that Redis has by default. */
+  /** Starts with the defaults of Redis. */
   public Forms(RandomGenerator random) {
     hash = SipHash.seeded(random);
   }
 
-  /**
-   * Of a packed hash.
-   *
-   * @param entries fields, at most
-   * @param value bytes of a field or value, at most
-   */
+  /** Sets the maximum number of fields, and bytes per field or value, of a listpack hash. */
   public void hash(long entries, long value) {
     hashEntries = clip(entries);
     hashValue = clip(value);
   }
 
-  /** How many numbers a set may have to be kept as a sorted array. */
+  /** Sets the maximum size of an intset. */
   public void set(long integers) {
     setIntegers = clip(integers);
   }
 
-  /**
-   * Of a packed sorted set.
-   *
-   * @param entries members, at most
-   * @param value bytes of a member, at most
-   */
+  /** Sets the maximum number of members, and bytes per member, of a listpack sorted set. */
   public void zset(long entries, long value) {
     zsetEntries = clip(entries);
     zsetValue = clip(value);
   }
 
-  /**
-   * Of a chunk of a list.
-   *
-   * @param limit elements if positive; -1 to -5 for 4 to 64 KB
-   */
+  /** Sets the maximum size of a list chunk: elements if positive, or -1 to -5 for 4 to 64 KB. */
   public void list(int limit) {
     listNode = limit;
   }
@@ -68,7 +54,7 @@ public final class Forms implements Unpacker {
     return PackedForm.read(this, bytes, from);
   }
 
-  /** Whether a chunk of a list may have so many elements and bytes. */
+  /** Whether a list chunk may hold this many elements and bytes. */
   boolean fitsNode(int elements, int bytes) {
     if (listNode >= 0) {
       return elements <= Math.max(1, listNode) && bytes <= MOST_NODE_BYTES;

@@ -8,11 +8,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash: names and values. Small ones are one row of names and values by turns, in the order in
- * which they were added; larger ones a {@link Table}.
- *
- * <p>To build one from a file: {@link #ofListpack}, or {@link #put} again and again. To write one:
- * {@link #listpack}, or if that is null a {@link #cursor}.
+ * A Redis hash. A small one is a listpack of alternating fields and values in insertion order; a
+ * larger one is a {@link Table}.
  */
 public final class HashValue implements Value {
 
@@ -22,7 +19,7 @@ public final class HashValue implements Value {
   private @Nullable Listpack packed;
   private @Nullable Table table;
 
-  /** Whether a twin has the same row, so that it must be copied before it changes. */
+  /** Whether a copy shares the listpack, which must then be copied before a write. */
   private boolean shared;
 
   public HashValue(Forms forms) {
@@ -43,11 +40,10 @@ public final class HashValue implements Value {
   }
 
   /**
-   * A hash from the listpack of a file.
+   * Builds a hash from an RDB listpack, which it retains.
    *
-   * @param encoded names and values by turns; kept, not copied
-   * @return null if there are duplicates
-   * @throws IllegalArgumentException if it is damaged
+   * @return null if a field occurs twice
+   * @throws IllegalArgumentException if the listpack is corrupt
    */
   public static @Nullable HashValue ofListpack(Forms forms, byte[] encoded) {
     Listpack row = Listpack.decode(encoded);
@@ -82,7 +78,7 @@ public final class HashValue implements Value {
         name.array(), name.start(), name.length(), value.array(), value.start(), value.length());
   }
 
-  /** The row of names and values as it stands in files; null if it is not kept as one. */
+  /** The listpack in RDB format; null if the hash is a table. */
   public byte @Nullable [] listpack() {
     return packed == null ? null : packed.encoded();
   }
@@ -94,7 +90,7 @@ public final class HashValue implements Value {
     return table;
   }
 
-  /** Reads the value of a name; returns whether there is one. */
+  /** Reads a field's value; returns whether the field exists. */
   public boolean get(byte[] name, int from, int length, Text into) {
     Listpack row = packed;
     if (row != null) {
@@ -129,13 +125,12 @@ public final class HashValue implements Value {
         : table().find(name, from, length) != null;
   }
 
-  /** As {@link #put(byte[], int, int, byte[], int, int)}. */
   public boolean put(Slice name, Slice value) {
     return put(
         name.array(), name.start(), name.length(), value.array(), value.start(), value.length());
   }
 
-  /** Gives a name a value; returns whether the name is new. */
+  /** Sets a field; returns whether it is new. */
   public boolean put(
       byte[] name, int nameFrom, int nameLength, byte[] value, int valueFrom, int valueLength) {
     if (packed != null && (nameLength > forms.hashValue || valueLength > forms.hashValue)) {
@@ -158,7 +153,7 @@ public final class HashValue implements Value {
     return true;
   }
 
-  /** Removes a name; returns whether it was there. */
+  /** Removes a field; returns whether it existed. */
   public boolean remove(byte[] name, int from, int length) {
     if (packed == null) {
       return table().remove(name, from, length) != null;
@@ -193,9 +188,7 @@ public final class HashValue implements Value {
     shared = false;
   }
 
-  // --- Walking ---
-
-  /** Goes through all names and values. The hash must not change meanwhile. */
+  /** Iterates over all fields and values. The hash must not change meanwhile. */
   public final class Cursor {
 
     private final Text name = new Text();
@@ -204,7 +197,7 @@ public final class HashValue implements Value {
 
     private Cursor() {}
 
-    /** Goes to the next pair, or the first; false if there is none. */
+    /** Advances to the next pair; false at the end. */
     public boolean next() {
       Listpack row = packed;
       if (row != null) {
@@ -237,24 +230,21 @@ public final class HashValue implements Value {
     }
   }
 
-  /** A cursor before the first pair. */
   public Cursor cursor() {
     return new Cursor();
   }
 
-  /** Takes a name and its value. */
   @FunctionalInterface
   public interface Taker {
-    /** Both are good until this returns. */
+    /** The arguments are valid only during this call. */
     void accept(Text name, Text value);
   }
 
   /**
-   * Hands over some pairs; every pair that is there from the first call to the last is among them.
-   * All at once if they are packed.
+   * One step of HSCAN. A listpack is returned whole.
    *
-   * @param from 0 to begin
-   * @return where to go on; 0 when everything was seen
+   * @param from the cursor; 0 to start
+   * @return the next cursor; 0 at the end
    */
   public long scan(long from, long most, Taker into) {
     if (packed != null) {
@@ -276,7 +266,7 @@ public final class HashValue implements Value {
             });
   }
 
-  /** Reads any pair, each as likely as another. There must be one. */
+  /** Reads a uniformly random pair. The hash must not be empty. */
   public void random(RandomGenerator random, Text name, Text value) {
     Listpack row = packed;
     if (row != null) {
@@ -289,8 +279,6 @@ public final class HashValue implements Value {
       readValue(pair, value);
     }
   }
-
-  // --- Value ---
 
   @Override
   public ValueType type() {

@@ -2,9 +2,7 @@ package io.sentinelha.server.store.collection;
 
 import io.sentinelha.server.store.SipHash;
 
-/**
- * A large sorted set: a {@link Table} by member and a {@link Ranking}, which have the same items.
- */
+/** A large sorted set: a {@link Table} for lookup by member and a {@link Ranking} for order. */
 final class IndexedZset {
 
   private final Table table;

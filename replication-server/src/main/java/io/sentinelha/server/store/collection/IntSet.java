@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** Whole numbers, sorted, in 2, 4 or 8 bytes each: as many as the largest needs. */
+/** Redis's intset: a sorted array of integers, all 2, 4 or 8 bytes wide. */
 final class IntSet {
 
   private static final int HEADER = 8;
@@ -126,7 +126,7 @@ final class IntSet {
     return true;
   }
 
-  /** As it stands in files. */
+  /** The RDB representation. */
   byte[] encoded() {
     byte[] all = new byte[HEADER + width * count];
     INTS.set(all, 0, width);
@@ -135,11 +135,7 @@ final class IntSet {
     return all;
   }
 
-  /**
-   * Takes what {@link #encoded} gives.
-   *
-   * @throws IllegalArgumentException if it is damaged
-   */
+  /** Parses the RDB representation; throws {@link IllegalArgumentException} if it is corrupt. */
   static IntSet decode(byte[] all) {
     int width = all.length < HEADER ? 0 : (int) INTS.get(all, 0);
     if ((width != 2 && width != 4 && width != 8)

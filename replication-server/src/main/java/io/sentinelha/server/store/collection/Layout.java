@@ -5,10 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/**
- * Where the key stands in an item of a {@link Table}. Items are arrays that never change once a
- * frozen twin has them too.
- */
+/** The byte layouts of the items in a {@link Table}: set member, scored member or hash field. */
 enum Layout {
   /** The item is the key. */
   MEMBER,

@@ -5,17 +5,12 @@ import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.packed.PackedEntry;
 
-/**
- * A list: {@link Nodes} of some kilobytes each.
- *
- * <p>To build one from a file: {@link #addListpack} and {@link #push} at the tail. To write one:
- * {@link #nodes} and {@link #listpack}, or a {@link #cursor}.
- */
+/** A Redis list, stored like a quicklist: a sequence of listpack chunks of a few kilobytes. */
 public final class ListValue implements Value {
 
   private static final int OVERHEAD = 56;
 
-  /** For what has not come yet: no more than a chunk has by default. */
+  /** The most to preallocate for a new chunk: the default chunk size. */
   private static final int MOST_ROOM = 8 << 10;
 
   private final Forms forms;
@@ -39,13 +34,10 @@ public final class ListValue implements Value {
     size = other.size;
   }
 
-  // --- Files ---
-
   /**
-   * Adds the elements of a listpack at the tail, as a chunk of its own if it is not too large.
+   * Appends the elements of an RDB listpack, retaining it as a chunk if it is small enough.
    *
-   * @param encoded kept, not copied
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if the listpack is corrupt
    */
   public void addListpack(byte[] encoded) {
     Listpack row = Listpack.decode(encoded);
@@ -69,12 +61,10 @@ public final class ListValue implements Value {
     return nodes.count();
   }
 
-  /** A chunk as it stands in files: a listpack. */
+  /** A chunk as an RDB listpack. */
   public byte[] listpack(int node) {
     return nodes.get(node).encoded();
   }
-
-  // --- Ends ---
 
   /** Adds an element at the tail, or at the head. */
   public void push(boolean tail, byte[] text, int from, int length) {
@@ -85,7 +75,7 @@ public final class ListValue implements Value {
     Listpack row = nodes.get(end);
     if (row.count() > 0 && !fits(row, text, from, length)) {
       nodes.trim(end);
-      // A list that has filled one will most likely fill the next: growing it would be garbage.
+      // A list that filled one chunk will probably fill the next, so preallocate it.
       int room = Math.min((row.size() + 7) & ~7, MOST_ROOM);
       end = tail ? nodes.count() : 0;
       nodes.insert(end, new Listpack(room, !tail));
@@ -100,7 +90,6 @@ public final class ListValue implements Value {
     size++;
   }
 
-  /** As {@link #push(boolean, byte[], int, int)}. */
   public void push(boolean tail, Slice element) {
     push(tail, element.array(), element.start(), element.length());
   }
@@ -123,8 +112,6 @@ public final class ListValue implements Value {
     }
     size--;
   }
-
-  // --- Anywhere ---
 
   /** Reads the element with an index, which must be there. */
   public void get(long index, Text into) {
@@ -153,7 +140,7 @@ public final class ListValue implements Value {
     insert(index, element);
   }
 
-  /** Puts an element where another is; that and all behind it move on. */
+  /** Inserts an element before the given index. */
   public void insert(long index, Slice element) {
     if (index == 0 || index == size) {
       push(index != 0, element);
@@ -184,10 +171,10 @@ public final class ListValue implements Value {
   }
 
   /**
-   * Removes elements that are this text.
+   * Implements LREM.
    *
-   * @param most how many, from the head on; from the tail on if negative; 0 for all
-   * @return how many it were
+   * @param most the maximum to remove, from the head; from the tail if negative; 0 for all
+   * @return the number removed
    */
   public long remove(Slice text, long most) {
     boolean all = most == 0 || most == Long.MIN_VALUE; // The latter has no absolute value.
@@ -229,7 +216,7 @@ public final class ListValue implements Value {
     return removed;
   }
 
-  /** Removes elements at the head, or at the tail; there must be so many. */
+  /** Removes elements from the head or the tail. The list must have that many. */
   public void drop(boolean tail, long count) {
     long left = count;
     while (left > 0) {
@@ -248,9 +235,7 @@ public final class ListValue implements Value {
     size -= count;
   }
 
-  // --- Walking ---
-
-  /** Goes through elements in either direction. The list must not change meanwhile. */
+  /** Iterates in either direction. The list must not change meanwhile. */
   public final class Cursor {
 
     private final Text element = new Text();
@@ -272,7 +257,7 @@ public final class ListValue implements Value {
       }
     }
 
-    /** Goes to the next element, or the first; false if there is none. */
+    /** Advances to the next element; false at the end. */
     public boolean next() {
       if (left <= 0) {
         return false;
@@ -302,17 +287,10 @@ public final class ListValue implements Value {
     }
   }
 
-  /**
-   * A cursor before an element.
-   *
-   * @param from the index of the first that it reads
-   * @param backwards whether it goes to the head then
-   */
+  /** A cursor whose first element has the index {@code from}. */
   public Cursor cursor(long from, boolean backwards) {
     return new Cursor(from, backwards);
   }
-
-  // --- Value ---
 
   @Override
   public ValueType type() {

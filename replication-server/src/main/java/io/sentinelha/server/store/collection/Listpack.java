@@ -8,18 +8,17 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A row of texts in one array. Entries have the form of Redis' listpacks ({@link PackedEntry}), so
- * files get and bring them as they are.
+ * A mutable sequence of strings in one array. Entries use Redis's listpack encoding ({@link
+ * PackedEntry}), so they are saved to and loaded from RDB files without conversion.
  *
- * <p>The entries stand somewhere in the array, with room on either side, so that rows grow cheaply
- * at both ends. A place in a row is an index into the array; it is good until the row changes.
+ * <p>The array has spare capacity at both ends. An entry's offset is valid until the next change.
  */
 final class Listpack {
 
-  /** Bytes of the header and of the mark at the end, in files only. */
+  /** Bytes of the header and the terminator, which exist only in RDB files. */
   static final int FRAME = 7;
 
-  /** Of the object and its array, in memory. */
+  /** Bytes of the object and array headers. */
   static final int OVERHEAD = 48;
 
   private static final byte[] EMPTY = new byte[0];
@@ -32,19 +31,14 @@ final class Listpack {
   private int end;
   private int count;
 
-  /** Of the list that may change it; other collections do not use this. */
+  /** The copy-on-write epoch of the list that may modify this chunk. Used only by lists. */
   int epoch;
 
   Listpack() {
     this(EMPTY, 0, 0, 0);
   }
 
-  /**
-   * An empty row that will not have to grow soon.
-   *
-   * @param room bytes that there is room for
-   * @param atHead whether they will come at the head rather than at the tail
-   */
+  /** An empty listpack with preallocated capacity, placed for inserts at the head or the tail. */
   Listpack(int room, boolean atHead) {
     this(new byte[room], atHead ? room : 0, atHead ? room : 0, 0);
   }
@@ -56,7 +50,7 @@ final class Listpack {
     this.count = count;
   }
 
-  /** The entries from a place to the end of an array, which it keeps. */
+  /** Wraps the entries from an offset to the end of an array, without copying. */
   static Listpack over(byte[] bytes, int from, int count) {
     return new Listpack(bytes, from, bytes.length, count);
   }
@@ -65,7 +59,6 @@ final class Listpack {
     System.arraycopy(bytes, start, into, at, size());
   }
 
-  /** Another with the same entries. */
   Listpack copy() {
     return new Listpack(Arrays.copyOfRange(bytes, start, end), 0, end - start, count);
   }
@@ -79,17 +72,16 @@ final class Listpack {
     return end - start;
   }
 
-  /** Bytes of the array. */
   int capacity() {
     return bytes.length;
   }
 
-  /** The place of the first entry; the end, if there is none. */
+  /** The offset of the first entry; {@link #end()} if there is none. */
   int first() {
     return start;
   }
 
-  /** The place behind the last entry. */
+  /** The offset after the last entry. */
   int end() {
     return end;
   }
@@ -98,12 +90,12 @@ final class Listpack {
     return PackedEntry.next(bytes, at);
   }
 
-  /** The place of the entry before this one, which must not be the first. */
+  /** The offset of the entry before this one, which must not be the first. */
   int previous(int at) {
     return PackedEntry.previous(bytes, at);
   }
 
-  /** The place of the entry with this number. */
+  /** The offset of the entry with this index. */
   int at(int index) {
     if (index <= count / 2) {
       int at = start;
@@ -119,7 +111,6 @@ final class Listpack {
     return at;
   }
 
-  /** Reads an entry. */
   void read(int at, Text into) {
     if (PackedEntry.isNumber(bytes, at)) {
       into.set(PackedEntry.number(bytes, at));
@@ -128,14 +119,8 @@ final class Listpack {
     }
   }
 
-  // --- Searching ---
-
   /**
-   * Looks for a text.
-   *
-   * @param from a place to begin at
-   * @param step looks at every step-th entry only
-   * @return its place; {@link #end()} if it is not there
+   * Searches every {@code step}-th entry from an offset on; returns {@link #end()} if not found.
    */
   int find(int from, int step, byte[] text, int textStart, int length) {
     boolean number = Digits.isNumber(text, textStart, length);
@@ -153,7 +138,7 @@ final class Listpack {
     return end;
   }
 
-  /** The number of the entry that is this text; -1 if none is. */
+  /** The index of the entry equal to this string, or -1. */
   int indexOf(byte[] text, int textStart, int length) {
     boolean number = Digits.isNumber(text, textStart, length);
     long value = number ? Digits.parse(text, textStart, length) : 0;
@@ -167,14 +152,12 @@ final class Listpack {
     return -1;
   }
 
-  /** Whether an entry is this text. */
+  /** Whether the entry at an offset equals this string. */
   boolean is(int at, byte[] text, int textStart, int length) {
     boolean number = Digits.isNumber(text, textStart, length);
     long value = number ? Digits.parse(text, textStart, length) : 0;
     return PackedEntry.is(bytes, at, text, textStart, length, number, value);
   }
-
-  // --- Changing ---
 
   void append(byte[] text, int from, int length) {
     insert(end, text, from, length);
@@ -184,7 +167,7 @@ final class Listpack {
     insert(start, text, from, length);
   }
 
-  /** Puts a text before the entry at a place; returns the place of the new entry. */
+  /** Inserts a string before the entry at an offset; returns the new entry's offset. */
   int insert(int at, byte[] text, int from, int length) {
     int size = PackedEntry.size(text, from, length);
     int place = resize(at, 0, size);
@@ -193,14 +176,14 @@ final class Listpack {
     return place;
   }
 
-  /** Puts a text in the place of an entry; returns the place, which may have moved. */
+  /** Replaces an entry; returns its offset, which may have changed. */
   int replace(int at, byte[] text, int from, int length) {
     int place = resize(at, next(at) - at, PackedEntry.size(text, from, length));
     PackedEntry.write(bytes, place, text, from, length);
     return place;
   }
 
-  /** Removes entries; returns the place of the one behind them. */
+  /** Removes entries; returns the offset of the following one. */
   int remove(int at, int entries) {
     int behind = at;
     for (int i = 0; i < entries; i++) {
@@ -215,14 +198,13 @@ final class Listpack {
     return place;
   }
 
-  /** Adds the entries of another behind these. */
   void appendAll(Listpack other) {
     int place = resize(end, 0, other.size());
     System.arraycopy(other.bytes, other.start, bytes, place, other.size());
     count += other.count;
   }
 
-  /** Takes the entries from a place on away and returns them. */
+  /** Splits off and returns the entries from an offset on. */
   Listpack cut(int at) {
     int kept = 0;
     for (int i = start; i < at; i = next(i)) {
@@ -236,7 +218,7 @@ final class Listpack {
     return tail;
   }
 
-  /** Gives back what is not used of the array. */
+  /** Releases spare capacity. */
   void trim() {
     if (bytes.length > end - start) {
       bytes = Arrays.copyOfRange(bytes, start, end);
@@ -245,7 +227,9 @@ final class Listpack {
     }
   }
 
-  /** Makes so many bytes at a place out of so many; returns where the place is now. */
+  /**
+   * Resizes the range at an offset from {@code before} to {@code after} bytes; returns its offset.
+   */
   private int resize(int at, int before, int after) {
     int more = after - before;
     int head = at - start;
@@ -273,9 +257,7 @@ final class Listpack {
     return newStart + head;
   }
 
-  // --- Files ---
-
-  /** As it stands in files: with its header and the mark at the end. */
+  /** The RDB representation, with header and terminator. */
   byte[] encoded() {
     int size = end - start;
     byte[] all = new byte[size + FRAME];
@@ -289,9 +271,7 @@ final class Listpack {
   }
 
   /**
-   * Takes what {@link #encoded} gives, after checking every byte of its structure.
-   *
-   * @throws IllegalArgumentException if it is damaged
+   * Validates and wraps the RDB representation; throws {@link IllegalArgumentException} if corrupt.
    */
   static Listpack decode(byte[] all) {
     int entries = PackedEntry.check(all);

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The chunks of a list, in an array with room on either side. A twin shares array and chunks until
- * they change, as {@link Table} does with its parts.
+ * The chunks of a list, in an array with spare capacity at both ends. Copies share the array and
+ * the chunks until they are modified (copy-on-write).
  */
 final class Nodes {
 
@@ -17,7 +17,7 @@ final class Nodes {
   private boolean sharesArray;
   private long bytes;
 
-  /** Of the chunk that was made ours last, when it was. */
+  /** The accounted memory of the chunk that {@link #own} returned last. */
   private long before;
 
   private int foundIndex;
@@ -33,7 +33,7 @@ final class Nodes {
     bytes = other.bytes;
   }
 
-  /** Another with the same chunks; takes time that does not grow with their number. */
+  /** A copy-on-write copy, made in constant time. */
   Nodes twin() {
     epoch++;
     sharesArray = true;
@@ -56,7 +56,7 @@ final class Nodes {
     return Objects.requireNonNull(array[first + Objects.checkIndex(node, count)]);
   }
 
-  /** A chunk that may be changed; then {@link #changed} must be called. */
+  /** Returns a chunk for writing, copied if it is shared. Call {@link #changed} afterwards. */
   Listpack own(int node) {
     Listpack row = get(node);
     before = memory(row);
@@ -69,13 +69,13 @@ final class Nodes {
     return row;
   }
 
-  /** The chunk that {@link #own} returned last has changed. */
+  /** Updates the memory accounting for the chunk that {@link #own} returned last. */
   void changed(Listpack row) {
     bytes += memory(row) - before;
     before = memory(row);
   }
 
-  /** Gives back what a chunk does not use, if it is ours and that is worth a copy. */
+  /** Releases a chunk's spare capacity if the chunk is not shared and enough is unused. */
   void trim(int node) {
     Listpack there = get(node);
     if (there.epoch == epoch && there.capacity() - there.size() > there.size() / 32) {
@@ -99,7 +99,7 @@ final class Nodes {
     boolean left = node < count / 2 || (node == 0 && count == 1);
     if (left ? first == 0 : first + count == array.length) {
       int room = Math.max(1, count / 2);
-      // The other end keeps its room, or pushes at both ends would take it from each other.
+      // Keep the spare capacity at the other end, or alternating pushes would keep reallocating.
       int other = Math.min(room, array.length - count);
       @Nullable Listpack[] grown = new Listpack[count + room + other];
       int start = left ? room : other;
@@ -137,10 +137,7 @@ final class Nodes {
   }
 
   /**
-   * After elements were removed from a chunk: removes it if it is empty, joins it to the one before
-   * if both are small.
-   *
-   * @return whether it is gone
+   * Drops an empty chunk, or merges a small one into its predecessor; returns whether it is gone.
    */
   boolean tidy(int node, Forms forms) {
     Listpack row = get(node);
@@ -161,9 +158,9 @@ final class Nodes {
   }
 
   /**
-   * The chunk that has the element with an index; {@link #foundIndex} tells where in it.
+   * Returns the chunk that holds an element and sets {@link #foundIndex} to the index within it.
    *
-   * @param size of all chunks together
+   * @param size the length of the list
    */
   int find(long index, long size) {
     Objects.checkIndex(index, size);

@@ -3,7 +3,9 @@ package io.sentinelha.server.store.collection;
 import io.sentinelha.server.store.Value;
 import org.jspecify.annotations.Nullable;
 
-/** How a small collection stands in a record: its form (1 byte), a count (2), and its content. */
+/**
+ * The format of a small collection in an off-heap record: encoding (1 byte), count (2), content.
+ */
 enum PackedForm {
   HASH,
   LIST,
@@ -24,7 +26,7 @@ enum PackedForm {
     return at + HEADER;
   }
 
-  /** Of a value that is this row, or none. */
+  /** The packed length of a listpack; {@link Value#NOT_PACKED} for null. */
   static int length(@Nullable Listpack row) {
     return row == null ? Value.NOT_PACKED : HEADER + row.size();
   }

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/** A small sorted set: a row of members, and beside it their scores. */
+/** A small sorted set: a listpack of members and a parallel array of scores. */
 final class PackedZset {
 
   private static final int ROOM = 4;
@@ -40,7 +40,7 @@ final class PackedZset {
     return scores[index];
   }
 
-  /** Adds a member that is not there; returns the number it got. */
+  /** Adds a new member; returns its rank. */
   int add(double score, byte[] member, int from, int length, Text scratch) {
     int size = size();
     int at = (int) below(score, false);
@@ -58,7 +58,7 @@ final class PackedZset {
       scores = Arrays.copyOf(scores, size + Math.max(ROOM, size / 2));
     }
     System.arraycopy(scores, at, scores, at + 1, size - at);
-    scores[at] = score + 0.0; // Negative zero is kept as zero, as in listpacks of files.
+    scores[at] = score + 0.0; // Turns -0 into 0, as Redis's listpacks do.
     return at;
   }
 
@@ -67,7 +67,7 @@ final class PackedZset {
     System.arraycopy(scores, index + 1, scores, index, size() - index);
   }
 
-  /** How many have a lower score, or with {@code orEqual} one that is not higher. */
+  /** Counts members with a lower score, or with {@code orEqual} a lower or equal one. */
   long below(double score, boolean orEqual) {
     int size = size();
     int at = 0;
@@ -77,7 +77,7 @@ final class PackedZset {
     return at;
   }
 
-  /** How many from one on have lower bytes, or with {@code orEqual} the same or lower ones. */
+  /** Counts members from rank {@code first} on that sort before, or equal, the given bytes. */
   long belowText(int first, byte[] text, int from, int length, boolean orEqual, Text scratch) {
     int index = first;
     for (int at = members.at(first); at < members.end(); at = members.next(at)) {

@@ -3,15 +3,14 @@ package io.sentinelha.server.store.collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A chunk of a {@link Table}: open addressing, an item stands at the place of its hash or, if that
- * is taken, behind it; removing moves back what stands behind, so there are no marks. The place is
- * taken from the low bits of the hash, the part from its high bits.
+ * One segment of a {@link Table}, with linear probing and backward-shift deletion. The high bits of
+ * a hash select the segment and the low bits the slot.
  */
 final class Part {
 
   static final int LEAST = 16;
 
-  /** Slots of a part that is split rather than doubled. */
+  /** A segment with this many slots is split instead of doubled. */
   static final int MOST = 512;
 
   static final int NONE = -1;
@@ -19,13 +18,13 @@ final class Part {
   /** How many of the leading bits of the hash all items here have in common. */
   final int depth;
 
-  /** Whose part this is: it may be changed by the table whose epoch it has. */
+  /** Only the table with this copy-on-write epoch may modify the segment. */
   final int epoch;
 
   int[] hashes;
   byte[] @Nullable [] items;
 
-  /** One bit for each slot whose item no twin has. */
+  /** One bit per slot whose item is not shared with a copy of the table. */
   private long[] mine;
 
   int size;
@@ -72,7 +71,7 @@ final class Part {
     }
   }
 
-  /** Whether no twin has the item in a slot. */
+  /** Whether the item is not shared and may be modified in place. */
   boolean isMine(int slot) {
     return (mine[slot >>> 6] & (1L << slot)) != 0;
   }
@@ -85,22 +84,17 @@ final class Part {
     }
   }
 
-  /** Puts a new item in the place of another with its key. */
   void replace(int slot, byte[] item) {
     items[slot] = item;
     mine(slot, true);
   }
 
-  /** Adds what stands in a slot of another part. */
+  /** Adds an item from another segment. */
   void add(Part from, int slot, byte[] item) {
     add(from.hashes[slot], item, from.epoch == epoch && from.isMine(slot));
   }
 
-  /**
-   * Adds an item whose key is not here; there must be room.
-   *
-   * @param isMine whether no twin has it
-   */
+  /** Adds an item with a new key. There must be a free slot. */
   void add(int hash, byte[] item, boolean isMine) {
     int mask = hashes.length - 1;
     int at = hash & mask;
@@ -129,7 +123,6 @@ final class Part {
     size--;
   }
 
-  /** Makes it so many slots. */
   void resize(int slots) {
     int[] oldHashes = hashes;
     byte[] @Nullable [] oldItems = items;

@@ -3,7 +3,7 @@ package io.sentinelha.server.store.collection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Children in order; beside each but the first an item that is not above any of its items. */
+/** An inner node of a {@link Ranking}: ordered children, each but the first with a lower bound. */
 final class RankInner extends RankNode {
 
   final RankNode[] children;
@@ -131,7 +131,7 @@ final class RankInner extends RankNode {
     }
   }
 
-  /** Joins a child that has become small to a neighbour, if both together are not large. */
+  /** Merges a small child with a neighbour if both fit in three quarters of a node. */
   private void joinSmall(int at, int newEpoch) {
     if (children[at].count == 0 && size > 1) {
       drop(at);

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link Ranking} with items. Their scores stand in order; an item stays in its slot,
- * because the collector makes it dear to move references.
+ * A leaf of a {@link Ranking}. Scores are kept sorted, but each item stays in its slot, because the
+ * garbage collector's write barrier makes moving references expensive.
  */
 final class RankLeaf extends RankNode {
 
@@ -30,7 +30,7 @@ final class RankLeaf extends RankNode {
     this.slots = slots;
   }
 
-  /** The slots that there are, and new ones behind them. */
+  /** Extends the slot array with new free slots. */
   private static byte[] numbered(byte[] slots, int room) {
     byte[] all = Arrays.copyOf(slots, room);
     for (int i = slots.length; i < room; i++) {
@@ -39,7 +39,7 @@ final class RankLeaf extends RankNode {
     return all;
   }
 
-  /** The item that so many others come before. */
+  /** The item with this rank in the leaf. */
   byte[] item(int at) {
     return items[slots[at]];
   }
@@ -70,7 +70,7 @@ final class RankLeaf extends RankNode {
     return low;
   }
 
-  /** Where an item is. Among equal scores its address tells, which spares a look at the others. */
+  /** Finds an item among equal scores by identity, which avoids reading the others. */
   private int place(double score, byte[] item) {
     for (int at = firstNotBelow(scores, 0, size, score); at < size && scores[at] == score; at++) {
       if (item(at) == item) {
@@ -87,7 +87,8 @@ final class RankLeaf extends RankNode {
       insert(at, score, item);
       return null;
     }
-    // Who adds in order fills the leaves. Further in, falling scores would get a leaf each.
+    // Ascending inserts fill the last leaf completely. Other leaves split in half, or descending
+    // scores would each get their own leaf.
     int from = at == MOST && isLast ? MOST : MOST / 2;
     RankLeaf right = cut(from, newEpoch);
     if (at > from || at == MOST) {

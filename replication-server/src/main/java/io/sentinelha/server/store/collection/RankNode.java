@@ -3,18 +3,18 @@ package io.sentinelha.server.store.collection;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a {@link Ranking}. */
+/** A node of the B+ tree that orders a large sorted set; see {@link Ranking}. */
 abstract sealed class RankNode permits RankInner, RankLeaf {
 
-  /** Items of a leaf, children of an inner node. */
+  /** The maximum items of a leaf, or children of an inner node. */
   static final int MOST = 64;
 
   static final int FEW = MOST / 4;
 
-  /** Scores in a line of the processor's cache. */
+  /** Scores per CPU cache line. */
   private static final int STRIDE = 8;
 
-  /** Whose node this is: it may be changed by the ranking that has this epoch. */
+  /** Only the tree with this copy-on-write epoch may modify the node. */
   final int epoch;
 
   /** Items or children in use. */
@@ -27,13 +27,13 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
     this.epoch = epoch;
   }
 
-  /** This node or, if it is another epoch's, a copy. */
+  /** Returns this node for writing, or a copy if it belongs to another epoch. */
   abstract RankNode own(int newEpoch);
 
   /**
-   * Adds an item; returns the right half if it had to be split.
+   * Adds an item; returns the new right node after a split.
    *
-   * @param isLast whether no node of the ranking has higher items
+   * @param isLast whether this is the rightmost node of its level
    */
   abstract @Nullable RankNode add(double score, byte[] item, boolean isLast, int newEpoch);
 
@@ -48,12 +48,12 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
   /** The lowest item; there must be one. */
   abstract byte[] lowest();
 
-  /** Takes the content of the right neighbour. */
+  /** Appends the content of the right neighbour. */
   abstract void join(RankNode right);
 
   /**
-   * The first place in a range of ordered scores that has none below this one. Counts instead of
-   * halving the range: the processor then fetches all of it from memory at once.
+   * The first index whose score is not below the given one. Counts instead of bisecting, so that
+   * the CPU loads all cache lines in parallel.
    */
   static int firstNotBelow(double[] scores, int from, int to, double score) {
     int at = from;
@@ -66,7 +66,7 @@ abstract sealed class RankNode permits RankInner, RankLeaf {
     return at;
   }
 
-  /** Behind those from a place on that have this score. */
+  /** Skips the entries that have exactly this score. */
   static int firstAbove(double[] scores, int from, int to, double score) {
     int at = from;
     while (at < to && scores[at] == score) {

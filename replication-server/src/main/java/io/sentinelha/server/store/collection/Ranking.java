@@ -1,11 +1,8 @@
 package io.sentinelha.server.store.collection;
 
 /**
- * Members by score, and by their bytes where scores are equal: a B+ tree that counts, so that it
- * answers how many come before a member. Its items are those of a {@link Table} of {@link
- * Layout#SCORED}.
- *
- * <p>A twin shares all nodes until they change, as {@link Table} does with its parts.
+ * An order-statistic B+ tree that sorts the members of a large sorted set by score, then by bytes.
+ * It shares its {@link Layout#SCORED} items with a {@link Table}. Copies are copy-on-write.
  */
 final class Ranking {
 
@@ -24,13 +21,13 @@ final class Ranking {
     return new Ranking(this);
   }
 
-  /** Bytes of the nodes, about. */
+  /** Approximate bytes of the nodes. */
   long memory() {
     // Leaves are two thirds full, inner nodes are few.
     return 64 + root.count * 26L;
   }
 
-  /** Adds an item that is not there. */
+  /** Adds a new item. */
   void add(byte[] item) {
     RankNode mine = root.own(epoch);
     root = mine;
@@ -40,7 +37,7 @@ final class Ranking {
     }
   }
 
-  /** Removes an item: the very array that was added. */
+  /** Removes an item, which must be the same array instance that was added. */
   void remove(byte[] item) {
     RankNode mine = root.own(epoch);
     root = mine;
@@ -50,25 +47,21 @@ final class Ranking {
     }
   }
 
-  /** How many items come before this one. */
   long rank(byte[] item) {
     return root.rank(Layout.score(item), item);
   }
 
-  /** How many items have a lower score, or with {@code orEqual} one that is not higher. */
+  /** Counts items with a lower score, or with {@code orEqual} a lower or equal one. */
   long below(double score, boolean orEqual) {
     return root.below(score, orEqual);
   }
 
-  /**
-   * How many items have lower bytes, or with {@code orEqual} the same or lower ones; all must have
-   * the same score.
-   */
+  /** Counts items that sort before, or equal, the given bytes. All scores must be equal. */
   long belowText(byte[] text, int from, int length, boolean orEqual) {
     return root.belowText(text, from, length, orEqual);
   }
 
-  /** Goes through the items; to be made anew when the ranking changes. */
+  /** Iterates over the items. Invalid once the tree changes. */
   final class Cursor {
     private final boolean backwards;
     private long next;
@@ -82,7 +75,7 @@ final class Ranking {
       this.at = backwards ? -1 : 0;
     }
 
-    /** The next item; the caller knows that there is one. */
+    /** Returns the next item, which must exist. */
     byte[] next() {
       if (backwards ? at < 0 : at >= leaf.size) {
         at = seek();

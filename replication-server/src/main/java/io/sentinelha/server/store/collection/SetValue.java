@@ -11,11 +11,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set. As long as all members are whole numbers and not too many, it is an {@link IntSet}; else a
- * row, as long as it is small, or a {@link Table}. To clients row and table are the same.
- *
- * <p>To build one from a file: {@link #ofIntset}, or {@link #add} again and again. To write one:
- * {@link #intset}, or if that is null a {@link #cursor}.
+ * A Redis set. It is an {@link IntSet} while it holds few members, all integers; otherwise a
+ * listpack while small, then a {@link Table}. Clients see the last two as {@code hashtable}.
  */
 public final class SetValue implements Value {
 
@@ -28,7 +25,7 @@ public final class SetValue implements Value {
   private @Nullable Listpack packed;
   private @Nullable Table table;
 
-  /** Whether a twin has the same numbers or row, so that they must be copied before they change. */
+  /** Whether a copy shares the intset or listpack, which must then be copied before a write. */
   private boolean shared;
 
   public SetValue(Forms forms) {
@@ -54,11 +51,7 @@ public final class SetValue implements Value {
     shared = true;
   }
 
-  /**
-   * A set from the intset of a file.
-   *
-   * @throws IllegalArgumentException if it is damaged
-   */
+  /** Builds a set from an RDB intset; throws {@link IllegalArgumentException} if it is corrupt. */
   public static SetValue ofIntset(Forms forms, byte[] encoded) {
     SetValue set = new SetValue(forms);
     IntSet members = IntSet.decode(encoded);
@@ -69,7 +62,7 @@ public final class SetValue implements Value {
     return set;
   }
 
-  /** The numbers as they stand in files; null if it is not kept as numbers. */
+  /** The intset in RDB format; null for other encodings. */
   public byte @Nullable [] intset() {
     return numbers == null ? null : numbers.encoded();
   }
@@ -92,17 +85,14 @@ public final class SetValue implements Value {
         : table().find(member, from, length) != null;
   }
 
-  /** As {@link #has(byte[], int, int)}. */
   public boolean has(Text member) {
     return has(member.array(), member.start(), member.length());
   }
 
-  /** As {@link #add(byte[], int, int)}. */
   public boolean add(Slice member) {
     return add(member.array(), member.start(), member.length());
   }
 
-  /** As {@link #add(byte[], int, int)}. */
   public boolean add(Text member) {
     return add(member.array(), member.start(), member.length());
   }
@@ -182,7 +172,7 @@ public final class SetValue implements Value {
     return mine;
   }
 
-  /** The form for members that are no numbers. */
+  /** Converts the intset to an encoding that can hold any string. */
   private void toTexts() {
     if (size() > PACKED_MEMBERS) {
       toTable();
@@ -209,9 +199,7 @@ public final class SetValue implements Value {
     shared = false;
   }
 
-  // --- Walking ---
-
-  /** Goes through all members. The set must not change meanwhile. */
+  /** Iterates over all members. The set must not change meanwhile. */
   public final class Cursor {
 
     private final Text member = new Text();
@@ -219,7 +207,7 @@ public final class SetValue implements Value {
 
     private Cursor() {}
 
-    /** Goes to the next member, or the first; false if there is none. */
+    /** Advances to the next member; false at the end. */
     public boolean next() {
       if (numbers != null) {
         if (position >= numbers.count()) {
@@ -252,18 +240,16 @@ public final class SetValue implements Value {
     }
   }
 
-  /** A cursor before the first member. */
   public Cursor cursor() {
     return new Cursor();
   }
 
   /**
-   * Hands over some members; every member that is there from the first call to the last is among
-   * them. All at once if there are few.
+   * One step of SSCAN. A small set is returned whole.
    *
-   * @param from 0 to begin
-   * @param into gets a text that is good until it returns
-   * @return where to go on; 0 when everything was seen
+   * @param from the cursor; 0 to start
+   * @param into its argument is valid only during the call
+   * @return the next cursor; 0 at the end
    */
   public long scan(long from, long most, Consumer<Text> into) {
     if (table == null) {
@@ -282,7 +268,7 @@ public final class SetValue implements Value {
         });
   }
 
-  /** Reads any member, each as likely as another. There must be one. */
+  /** Reads a uniformly random member. The set must not be empty. */
   public void random(RandomGenerator random, Text into) {
     if (numbers != null) {
       into.set(numbers.get(random.nextInt(numbers.count())));
@@ -293,8 +279,6 @@ public final class SetValue implements Value {
       into.set(item, 0, item.length);
     }
   }
-
-  // --- Value ---
 
   @Override
   public ValueType type() {

@@ -7,12 +7,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hash table of a large collection. As with the table of keys, a directory indexed by the
- * leading bits of the hash points to parts; one that is full is split by its next bit.
+ * The hash table of a large hash, set or sorted set. It uses extendible hashing: a directory
+ * indexed by the leading hash bits points to {@link Part}s, which split when full.
  *
- * <p>A twin shares all parts with the original, and either copies a part before it changes it:
- * parts know the epoch in which they were made, and both begin a new one. The items in a copy are
- * still shared; a part knows which are not and may be written over.
+ * <p>Copying starts a new epoch in both tables, and a table clones a segment from an older epoch
+ * before it writes to it. The clone still shares its items and tracks which ones it may overwrite.
  */
 final class Table {
 
@@ -20,7 +19,7 @@ final class Table {
   private static final int PART_OVERHEAD = 96;
   private static final int TRIES = 64;
 
-  /** Two halves that together have fewer items are joined. */
+  /** Sibling segments with fewer items in total are merged. */
   private static final int SPARSE = Part.MOST / 4;
 
   private final Layout layout;
@@ -31,7 +30,7 @@ final class Table {
   private boolean sharesDirectory;
   private int size;
 
-  /** Bytes of all items and parts, about. */
+  /** Approximate bytes of all items and segments. */
   private long bytes;
 
   Table(Layout layout, SipHash seed) {
@@ -52,7 +51,7 @@ final class Table {
     bytes = other.bytes;
   }
 
-  /** Another with the same items; takes time that does not grow with their number. */
+  /** A copy-on-write copy, made in constant time. */
   Table twin() {
     epoch++;
     sharesDirectory = true;
@@ -83,7 +82,6 @@ final class Table {
     return (int) ((hash & 0xffffffffL) >>> (32 - depth));
   }
 
-  /** The item with this key. */
   byte @Nullable [] find(byte[] key, int from, int length) {
     int hash = hash(key, from, length);
     Part part = directory[index(hash)];
@@ -91,7 +89,7 @@ final class Table {
     return slot == Part.NONE ? null : part.items[slot];
   }
 
-  /** Puts an item, and returns the one with the same key that was there. */
+  /** Stores an item and returns the one it replaced, if any. */
   byte @Nullable [] put(byte[] item) {
     int start = layout.keyStart(item);
     int length = layout.keyLength(item);
@@ -106,9 +104,9 @@ final class Table {
   }
 
   /**
-   * Puts a pair, over the one with the same key that was there if it is as long and no twin has it.
+   * Sets a field, in place if the old value has the same length and is not shared.
    *
-   * @return whether the key is new
+   * @return whether the field is new
    */
   boolean putPair(
       byte[] key, int keyFrom, int keyLength, byte[] value, int valueFrom, int valueLength) {
@@ -169,9 +167,9 @@ final class Table {
     return item;
   }
 
-  // --- Parts ---
+  // --- Segments ---
 
-  /** The part for a hash, made ours. */
+  /** Returns the segment of a hash for writing, copied if it is shared. */
   private Part own(int hash) {
     Part part = directory[index(hash)];
     if (part.epoch != epoch) {
@@ -182,7 +180,7 @@ final class Table {
     return part;
   }
 
-  /** Puts a part into the directory, where the hash belongs. */
+  /** Points the directory entries of a hash at a segment. */
   private void link(Part part, int hash) {
     if (sharesDirectory) {
       directory = directory.clone();
@@ -257,13 +255,9 @@ final class Table {
     link(both, hash);
   }
 
-  // --- Walking ---
+  // --- Iteration ---
 
-  /**
-   * Goes through the items in the order of the directory. The table must not change meanwhile.
-   *
-   * @return where to go on, to be given again; {@link Part#NONE} when there are no more
-   */
+  /** The first occupied position from this one on, or {@link Part#NONE}. */
   long next(long position) {
     int at = (int) (position >>> 16);
     int slot = (int) (position & 0xffff);
@@ -290,12 +284,11 @@ final class Table {
   }
 
   /**
-   * Hands over some items in the order of their hashes: every item that is there from the first
-   * call to the last exactly once, however the table changes in between.
+   * Emits items in hash order, so that an item present for the whole scan appears exactly once.
    *
-   * @param cursor 0 to begin
-   * @param most items, but those with the same hash are not parted
-   * @return where to go on; 0 when everything was seen
+   * @param cursor 0 to start
+   * @param most the maximum number of items, exceeded only to keep equal hashes together
+   * @return the next cursor; 0 at the end
    */
   long scan(long cursor, long most, Consumer<byte[]> into) {
     long from = cursor;
@@ -329,13 +322,13 @@ final class Table {
     return 0;
   }
 
-  /** Any item, each as likely as another. There must be one. */
+  /** A uniformly random item. The table must not be empty. */
   byte[] random(RandomGenerator random) {
     int slots = directory.length == 1 ? directory[0].slots() : Part.MOST;
     for (int i = 0; i < TRIES; i++) {
       int at = random.nextInt(directory.length);
       Part part = directory[at];
-      // Parts differ in slots and in how many entries of the directory they have.
+      // Reject samples to correct for segments that differ in size and in directory entries.
       int slot = random.nextInt(slots);
       int span = 1 << (depth - part.depth);
       if (slot < part.slots() && (at & (span - 1)) == 0) {

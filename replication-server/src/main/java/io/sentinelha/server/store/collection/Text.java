@@ -5,9 +5,8 @@ import io.sentinelha.resp.Slice;
 import java.util.Arrays;
 
 /**
- * A text that was found in a collection: a place in somebody's array, or the digits of a number
- * that is kept as one. Reused by whoever filled it; good until it is filled again or the collection
- * changes.
+ * A reusable view of one collection element: a range of the collection's array, or the digits of an
+ * integer. It is valid until it is filled again or the collection changes.
  */
 public final class Text {
   private static final byte[] EMPTY = new byte[0];
@@ -16,7 +15,7 @@ public final class Text {
   private int start;
   private int length;
 
-  /** Room for a number; made when the first is met. */
+  /** The buffer for an integer's digits, allocated on first use. */
   private byte[] digits = EMPTY;
 
   void set(byte[] inArray, int from, int size) {
@@ -34,7 +33,7 @@ public final class Text {
     length = digits.length - start;
   }
 
-  /** The array that it stands in; not to be changed. */
+  /** The backing array; do not modify. */
   public byte[] array() {
     return array;
   }
@@ -47,17 +46,14 @@ public final class Text {
     return length;
   }
 
-  /** The place itself. */
   public Slice slice() {
     return new Slice(array, start, length);
   }
 
-  /** A copy. */
   public byte[] toArray() {
     return Arrays.copyOfRange(array, start, start + length);
   }
 
-  /** Whether these are the bytes. */
   public boolean sameAs(byte[] other, int from, int size) {
     return size == length && Arrays.equals(array, start, start + length, other, from, from + size);
   }

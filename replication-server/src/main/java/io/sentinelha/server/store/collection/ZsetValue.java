@@ -10,11 +10,8 @@ import java.util.function.DoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted set: members in the order of their scores, and of their bytes where scores are equal. A
- * small one is a {@link PackedZset}, a larger one {@link IndexedZset}.
- *
- * <p>To build one from a file: {@link #put} again and again. To write one: {@link #listpack}, or if
- * that is null a {@link #cursor}.
+ * A Redis sorted set, ordered by score and then by member bytes. A small one is a {@link
+ * PackedZset}, a larger one an {@link IndexedZset}.
  */
 public final class ZsetValue implements Value {
 
@@ -26,7 +23,7 @@ public final class ZsetValue implements Value {
   private @Nullable PackedZset packed;
   private @Nullable IndexedZset indexed;
 
-  /** Whether a twin has the same packed form, so that it must be copied before it changes. */
+  /** Whether a copy shares the packed encoding, which must then be copied before a write. */
   private boolean shared;
 
   public ZsetValue(Forms forms) {
@@ -53,12 +50,10 @@ public final class ZsetValue implements Value {
     return indexed;
   }
 
-  // --- Files ---
-
   /**
-   * The row of members and scores as it stands in files; null if it is not kept packed.
+   * The members and scores as an RDB listpack; null for a large set.
    *
-   * @param format of a score that is no whole number
+   * @param format formats scores that are not integers
    */
   public byte @Nullable [] listpack(DoubleFunction<String> format) {
     if (packed == null) {
@@ -77,8 +72,6 @@ public final class ZsetValue implements Value {
     return row.encoded();
   }
 
-  // --- Members ---
-
   /** The score of a member; NaN if it is not there. */
   public double score(byte[] member, int from, int length) {
     PackedZset small = packed;
@@ -89,21 +82,15 @@ public final class ZsetValue implements Value {
     return index < 0 ? Double.NaN : small.score(index);
   }
 
-  /** As {@link #score(byte[], int, int)}. */
   public double score(Slice member) {
     return score(member.array(), member.start(), member.length());
   }
 
-  /** As {@link #put(double, byte[], int, int)}. */
   public boolean put(double score, Slice member) {
     return put(score, member.array(), member.start(), member.length());
   }
 
-  /**
-   * Gives a member a score; returns whether the member is new.
-   *
-   * @param score not NaN
-   */
+  /** Sets a member's score, which must not be NaN; returns whether the member is new. */
   public boolean put(double score, byte[] member, int from, int length) {
     if (Double.isNaN(score)) {
       throw new IllegalArgumentException("a score that is no number");
@@ -163,14 +150,14 @@ public final class ZsetValue implements Value {
     shared = false;
   }
 
-  /** Keeps it as if it had been large. */
+  /** Converts to the large encoding regardless of size. */
   public void spread() {
     if (packed != null) {
       unpack(packed);
     }
   }
 
-  /** An equal value in the packed form, if that has room for it; this one otherwise. */
+  /** Returns an equal value in the packed encoding if it fits, otherwise this one. */
   public ZsetValue settled() {
     if (packed != null || size() > forms.zsetEntries) {
       return this;
@@ -186,23 +173,21 @@ public final class ZsetValue implements Value {
     return small;
   }
 
-  // --- Ranks ---
-
-  /** How many members come before this one; -1 if it is not there. */
+  /** The member's rank; -1 if it is missing. */
   public long rank(byte[] member, int from, int length) {
     return packed != null
         ? packed.members.indexOf(member, from, length)
         : indexed().rank(member, from, length);
   }
 
-  /** How many have a lower score, or with {@code orEqual} one that is not higher. */
+  /** Counts members with a lower score, or with {@code orEqual} a lower or equal one. */
   public long below(double score, boolean orEqual) {
     return packed != null ? packed.below(score, orEqual) : indexed().below(score, orEqual);
   }
 
   /**
-   * How many, from a rank on, have lower bytes, or with {@code orEqual} the same or lower ones,
-   * before the first that has not. Scores are taken to be equal.
+   * Counts consecutive members from rank {@code first} on that sort before, or equal, the given
+   * bytes. Assumes that all scores are equal.
    */
   public long belowText(long first, Slice text, boolean orEqual) {
     byte[] array = text.array();
@@ -212,9 +197,7 @@ public final class ZsetValue implements Value {
     return indexed().belowText(array, text.start(), text.length(), orEqual) - first;
   }
 
-  // --- Walking ---
-
-  /** Goes through members in either direction. The set must not change meanwhile. */
+  /** Iterates in either direction. The set must not change meanwhile. */
   public final class Cursor {
 
     private final Text member = new Text();
@@ -237,7 +220,7 @@ public final class ZsetValue implements Value {
       }
     }
 
-    /** Goes to the next member, or the first; false if there is none. */
+    /** Advances to the next member; false at the end. */
     public boolean next() {
       if (left <= 0) {
         return false;
@@ -273,29 +256,22 @@ public final class ZsetValue implements Value {
     }
   }
 
-  /**
-   * A cursor before a member.
-   *
-   * @param from the rank of the first that it reads
-   * @param backwards whether it goes to lower scores then
-   */
+  /** A cursor whose first member has the rank {@code from}. */
   public Cursor cursor(long from, boolean backwards) {
     return new Cursor(from, backwards);
   }
 
-  /** Takes a member and its score. */
   @FunctionalInterface
   public interface Taker {
-    /** The member is good until this returns. */
+    /** The member is valid only during this call. */
     void accept(Text member, double score);
   }
 
   /**
-   * Hands over some members; every member that is there from the first call to the last is among
-   * them. All at once if they are packed.
+   * One step of ZSCAN. A packed set is returned whole.
    *
-   * @param from 0 to begin
-   * @return where to go on; 0 when everything was seen
+   * @param from the cursor; 0 to start
+   * @return the next cursor; 0 at the end
    */
   public long scan(long from, long most, Taker into) {
     if (packed != null) {
@@ -306,8 +282,6 @@ public final class ZsetValue implements Value {
     }
     return indexed().scan(from, most, into);
   }
-
-  // --- Value ---
 
   @Override
   public ValueType type() {

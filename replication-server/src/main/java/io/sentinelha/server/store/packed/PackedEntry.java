@@ -7,19 +7,18 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * An entry of a listpack: a kind with the content, a number where the text is one, then the length
- * of both, to be read backwards. A place is the index of an entry's first byte. Unless a method
- * says otherwise, the bytes are trusted to hold an entry there.
+ * Encodes and decodes one entry of a Redis listpack: an encoding byte, a string or an integer, and
+ * a trailing length for backward iteration. Only {@link #check} validates its input.
  */
 public final class PackedEntry {
 
-  /** Of the whole pack, which frames the entries in files: its size and how many they are. */
+  /** Bytes of the listpack header: total size and entry count. */
   public static final int HEADER = 6;
 
-  /** What the number of entries in the header is when they must be counted. */
+  /** The count in the header when there are too many entries to store it. */
   public static final int COUNT_UNKNOWN = 0xffff;
 
-  /** The byte behind the last entry in files. */
+  /** The terminator after the last entry. */
   public static final byte END = (byte) 0xff;
 
   private static final VarHandle LONGS =
@@ -29,13 +28,13 @@ public final class PackedEntry {
 
   private PackedEntry() {}
 
-  /** The place behind the entry. */
+  /** The offset after the entry. */
   public static int next(byte[] bytes, int at) {
     int size = contentSize(bytes, at);
     return at + size + lengthSize(size);
   }
 
-  /** The place of the entry that ends before a place. */
+  /** The offset of the entry that ends at this offset. */
   public static int previous(byte[] bytes, int at) {
     int shift = 0;
     int size = 0;
@@ -49,7 +48,6 @@ public final class PackedEntry {
     }
   }
 
-  /** Whether the entry is kept as a number. */
   public static boolean isNumber(byte[] bytes, int at) {
     return isNumber(bytes[at] & 0xff);
   }
@@ -58,7 +56,7 @@ public final class PackedEntry {
     return kind < 0x80 || (kind >= 0xc0 && kind < 0xe0) || kind > 0xf0;
   }
 
-  /** The number that an entry is for which {@link #isNumber} holds. */
+  /** The value of an integer entry. */
   public static long number(byte[] bytes, int at) {
     int kind = bytes[at] & 0xff;
     if (kind < 0x80) {
@@ -76,13 +74,13 @@ public final class PackedEntry {
     };
   }
 
-  /** Where the text begins of an entry for which {@link #isNumber} does not hold. */
+  /** The offset of the bytes of a string entry. */
   public static int textStart(byte[] bytes, int at) {
     int kind = bytes[at] & 0xff;
     return at + (kind < 0xc0 ? 1 : kind < 0xf0 ? 2 : 5);
   }
 
-  /** The length of the text of an entry for which {@link #isNumber} does not hold. */
+  /** The length of a string entry. */
   public static int textLength(byte[] bytes, int at) {
     int kind = bytes[at] & 0xff;
     if (kind < 0xc0) {
@@ -94,11 +92,7 @@ public final class PackedEntry {
     return (int) INTS.get(bytes, at + 1);
   }
 
-  /**
-   * Whether the entry is this text.
-   *
-   * @param isNumber whether the text is one, which then is the value
-   */
+  /** Whether the entry equals a string. If the string is an integer, pass it as {@code value}. */
   public static boolean is(
       byte[] bytes, int at, byte[] text, int from, int length, boolean isNumber, long value) {
     if (isNumber(bytes, at)) {
@@ -111,7 +105,7 @@ public final class PackedEntry {
     return Arrays.equals(bytes, start, start + length, text, from, from + length);
   }
 
-  /** Kind and content, without the length behind them. */
+  /** Bytes of the encoding and the content, without the trailing length. */
   private static int contentSize(byte[] bytes, int at) {
     int kind = bytes[at] & 0xff;
     if (kind < 0x80) {
@@ -150,7 +144,7 @@ public final class PackedEntry {
 
   // --- Writing ---
 
-  /** Bytes that an entry with this text has. */
+  /** The encoded size of a string. */
   public static int size(byte[] text, int from, int length) {
     if (Digits.isNumber(text, from, length)) {
       return size(Digits.parse(text, from, length));
@@ -159,7 +153,7 @@ public final class PackedEntry {
     return size + lengthSize(size);
   }
 
-  /** Bytes that an entry with this number has. */
+  /** The encoded size of an integer. */
   public static int size(long number) {
     int size = numberSize(number);
     return size + lengthSize(size);
@@ -181,7 +175,7 @@ public final class PackedEntry {
     return number == (int) number ? 5 : 9;
   }
 
-  /** Writes an entry with a text, as a number if it is one, where there is room for it. */
+  /** Writes a string, encoded as an integer if possible. The caller provides the space. */
   public static void write(byte[] bytes, int at, byte[] text, int from, int length) {
     if (Digits.isNumber(text, from, length)) {
       write(bytes, at, Digits.parse(text, from, length));
@@ -204,7 +198,7 @@ public final class PackedEntry {
     writeLength(bytes, at + head + length, head + length);
   }
 
-  /** Writes an entry with a number where there is room for it. */
+  /** Writes an integer. The caller provides the space. */
   public static void write(byte[] bytes, int at, long number) {
     int size = numberSize(number);
     switch (size) {
@@ -230,13 +224,12 @@ public final class PackedEntry {
     }
   }
 
-  // --- Distrust ---
+  // --- Validation ---
 
   /**
-   * How many entries stand in a whole pack, with header and end, after a look at every byte of its
-   * structure.
+   * Validates a whole listpack, including header and terminator, and returns its entry count.
    *
-   * @throws IllegalArgumentException if it is damaged
+   * @throws IllegalArgumentException if it is corrupt
    */
   public static int check(byte[] pack) {
     int end = pack.length - 1;
@@ -259,11 +252,11 @@ public final class PackedEntry {
     if (kind > 0xf4) {
       throw new IllegalArgumentException("unknown kind of element: " + kind);
     }
-    // What the size of a text is read from must be there before it is read.
+    // A string's length field must be in bounds before it is read.
     int head = isNumber(kind) ? 1 : textStart(bytes, at) - at;
     long size = Long.MAX_VALUE;
     if (at + head <= limit) {
-      int behindKind = contentSize(bytes, at); // Of a text of 2^31 bytes or more, negative.
+      int behindKind = contentSize(bytes, at); // Negative for a string of 2^31 bytes or more.
       size = behindKind < head ? Long.MAX_VALUE : behindKind;
     }
     if (size > limit - at || at + size + lengthSize((int) size) > limit) {

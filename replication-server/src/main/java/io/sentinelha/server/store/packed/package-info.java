@@ -1,4 +1,4 @@
-/** The form of texts and numbers in a row, as Redis has it in its files. */
+/** The listpack entry encoding of Redis, shared by collections, streams and the RDB reader. */
 @NullMarked
 package io.sentinelha.server.store.packed;
 

@@ -3,7 +3,7 @@ package io.sentinelha.server.store.stream;
 import io.sentinelha.resp.Slice;
 import java.util.Comparator;
 
-/** One of those who share the entries of a {@link ConsumerGroup}. */
+/** A member of a {@link ConsumerGroup}, with its own pending entries. */
 public final class Consumer {
 
   final Slice name;
@@ -26,7 +26,7 @@ public final class Consumer {
     return name;
   }
 
-  /** When it was last heard of: milliseconds since the epoch. */
+  /** The time of its last activity, in Unix milliseconds. */
   public long seenAt() {
     return seenAt;
   }
@@ -35,7 +35,6 @@ public final class Consumer {
     seenAt = at;
   }
 
-  /** How many entries it has not acknowledged. */
   public int pendingCount() {
     return pending.size();
   }

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consumers that share the entries of a stream: up to where they were delivered, to whom, and which
- * are not acknowledged. To be changed only when it came from {@link StreamValue#groupToChange}.
+ * A stream's consumer group: its last delivered ID, its consumers and its pending entries list.
+ * Modify only an instance returned by {@link StreamValue#groupToChange}.
  */
 public final class ConsumerGroup {
 
-  /** Entries read that nobody knows. */
+  /** The value of {@link #entriesRead()} when it cannot be determined. */
   public static final long UNKNOWN = -1;
 
   static final Comparator<Slice> BY_BYTES =
@@ -27,7 +27,7 @@ public final class ConsumerGroup {
               b.start(),
               b.start() + b.length());
 
-  /** About, per entry, with its places in two tables. */
+  /** Approximate bytes per pending entry, including its slots in two maps. */
   public static final int PENDING_BYTES = 112;
 
   private static final int CONSUMER_BYTES = 200;
@@ -68,7 +68,7 @@ public final class ConsumerGroup {
         entriesRead);
   }
 
-  /** The same for a newer edition; this one stays as it is. */
+  /** A copy-on-write copy for a new owner. */
   ConsumerGroup next(Object forOwner) {
     return new ConsumerGroup(
         name, pending.snapshot(), consumers.snapshot(), forOwner, tally, lastId, entriesRead);
@@ -103,7 +103,7 @@ public final class ConsumerGroup {
     lastId = id;
   }
 
-  /** Which of all entries that the stream ever had the last one was; or {@link #UNKNOWN}. */
+  /** How many entries the stream had ever received up to the last ID, or {@link #UNKNOWN}. */
   public long entriesRead() {
     return entriesRead;
   }
@@ -122,7 +122,7 @@ public final class ConsumerGroup {
     return consumers.get(who);
   }
 
-  /** All consumers by name. */
+  /** Visits the consumers in name order. */
   public void forEachConsumer(java.util.function.Consumer<Consumer> taker) {
     for (Sorted<Slice, Consumer>.Place at = consumers.first(); !at.isEnd(); at.next()) {
       taker.accept(at.value());
@@ -137,7 +137,7 @@ public final class ConsumerGroup {
     return consumer;
   }
 
-  /** Notes that a consumer was heard of. */
+  /** Updates a consumer's seen time. */
   public void seen(Slice who, long at) {
     Consumer consumer = consumerToChange(who);
     if (consumer != null) {
@@ -156,9 +156,7 @@ public final class ConsumerGroup {
     return mine;
   }
 
-  /**
-   * Removes a consumer and what it had pending; returns how much that was, -1 if it is not there.
-   */
+  /** Removes a consumer; returns how many entries it had pending, or -1 if it does not exist. */
   public long removeConsumer(Slice who) {
     Consumer consumer = consumers.remove(who);
     if (consumer == null) {
@@ -172,7 +170,7 @@ public final class ConsumerGroup {
     return count;
   }
 
-  // --- What is pending ---
+  // --- Pending entries ---
 
   public int pendingCount() {
     return pending.size();
@@ -190,12 +188,12 @@ public final class ConsumerGroup {
     return pending.isEmpty() ? null : pending.last().value();
   }
 
-  /** What is pending from an id on, until the taker returns false. */
+  /** Visits the pending entries from an ID on, until the predicate returns false. */
   public void forEachPending(StreamId from, Predicate<Pending> taker) {
     forEach(pending, from, taker);
   }
 
-  /** As {@link #forEachPending(StreamId, Predicate)}, of one consumer. */
+  /** Like {@link #forEachPending(StreamId, Predicate)}, for one consumer. */
   public void forEachPending(Consumer of, StreamId from, Predicate<Pending> taker) {
     forEach(of.pending, from, taker);
   }
@@ -208,12 +206,10 @@ public final class ConsumerGroup {
     }
   }
 
-  /** The first so many that are pending from an id on. */
   public List<Pending> pendings(StreamId from, long most) {
     return first(pending, from, most);
   }
 
-  /** As {@link #pendings(StreamId, long)}, of one consumer. */
   public List<Pending> pendings(Consumer of, StreamId from, long most) {
     return first(of.pending, from, most);
   }
@@ -226,7 +222,7 @@ public final class ConsumerGroup {
     return found;
   }
 
-  /** Puts an entry on a consumer's list, and takes it off another's. The consumer must be there. */
+  /** Assigns a pending entry to its consumer, which must exist, removing it from any other. */
   public void pend(Pending entry) {
     Consumer consumer = consumerToChange(entry.consumer());
     if (consumer == null) {
@@ -242,7 +238,7 @@ public final class ConsumerGroup {
     consumer.pending.put(mine.id(), mine);
   }
 
-  /** Takes an entry off the lists; returns whether it was on them. */
+  /** Removes a pending entry; returns whether it was pending. */
   public boolean acknowledge(StreamId id) {
     Pending entry = pending.remove(id);
     if (entry == null) {
@@ -260,7 +256,7 @@ public final class ConsumerGroup {
     }
   }
 
-  /** Bytes of memory that groups and consumers of a stream take, about. */
+  /** Approximate bytes used by the consumers and pending entries of one stream. */
   static final class Tally {
     long bytes;
   }

@@ -3,16 +3,13 @@ package io.sentinelha.server.store.stream;
 import io.sentinelha.resp.Slice;
 
 /**
- * An entry that was delivered and not acknowledged yet.
+ * A stream entry that was delivered to a consumer and not yet acknowledged.
  *
- * @param id of the entry
- * @param consumer who has it
- * @param deliveredAt milliseconds since the epoch
- * @param count how often it was delivered
+ * @param deliveredAt Unix milliseconds
+ * @param count the number of deliveries
  */
 public record Pending(StreamId id, Slice consumer, long deliveredAt, long count) {
 
-  /** The same, delivered at another time. */
   public Pending delivered(long at, long times) {
     return new Pending(id, consumer, at, times);
   }

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sorted map in chunks of some dozen keys, of which a snapshot can be taken at once: both share
- * their chunks from then on, and whoever changes one copies it first.
+ * A sorted map stored in chunks of up to 64 keys. A snapshot takes constant time, because both maps
+ * share the chunks and copy one before modifying it.
  */
 final class Sorted<K, V> {
 
@@ -64,7 +64,7 @@ final class Sorted<K, V> {
     }
   }
 
-  /** A place in the map; good until the map changes. Stands on a key unless it {@link #isEnd}. */
+  /** A cursor, valid until the map changes. It points at a key unless {@link #isEnd}. */
   final class Place {
     private int chunk;
     private int index;
@@ -122,7 +122,7 @@ final class Sorted<K, V> {
     return size == 0;
   }
 
-  /** The map as it is now. Neither notices changes of the other; values are the same objects. */
+  /** An independent copy of the map. The values themselves are shared. */
   Sorted<K, V> snapshot() {
     Sorted<K, V> twin = new Sorted<>(order);
     twin.chunks = chunks;
@@ -143,7 +143,7 @@ final class Sorted<K, V> {
     return i < 0 ? null : valueAt(chunks[c], i);
   }
 
-  /** Puts a value under a key, new or not; returns what was there. */
+  /** Returns the previous value, if any. */
   @Nullable V put(K key, V value) {
     ownChunks();
     int c = chunkFor(key);
@@ -169,7 +169,7 @@ final class Sorted<K, V> {
     if (chunk.size < CHUNK) {
       chunk.insert(at, key, value);
     } else if (at == CHUNK && c == count - 1) {
-      // Keys mostly come in their order: chunks stay full then.
+      // Keys mostly arrive in order, and starting a new chunk keeps the others full.
       Chunk next = new Chunk(owner);
       next.insert(0, key, value);
       addChunk(count, next);
@@ -214,7 +214,6 @@ final class Sorted<K, V> {
     return new Place(count - 1, count == 0 ? 0 : chunks[count - 1].size - 1);
   }
 
-  /** The place of the least key that is not below this one. */
   Place ceiling(K key) {
     int c = chunkFor(key);
     if (c < 0) {
@@ -225,7 +224,6 @@ final class Sorted<K, V> {
     return at < chunks[c].size ? new Place(c, at) : new Place(c + 1, 0);
   }
 
-  /** The place of the greatest key that is not above this one. */
   Place floor(K key) {
     int c = chunkFor(key);
     if (c < 0) {
@@ -235,7 +233,7 @@ final class Sorted<K, V> {
     return new Place(c, i >= 0 ? i : -i - 2);
   }
 
-  /** The last chunk whose first key is not above; -1 if there is none. */
+  /** The last chunk whose first key is at most this key; -1 if there is none. */
   private int chunkFor(K key) {
     int low = 0;
     int high = count - 1;

@@ -4,8 +4,8 @@ import io.sentinelha.resp.Slice;
 import java.util.List;
 
 /**
- * Goes through the entries of a stream between two ids, both included, forwards or backwards. Good
- * until the stream changes.
+ * Iterates over a stream's entries in an inclusive ID range, in either direction. Valid until the
+ * stream changes.
  */
 public final class StreamCursor {
 
@@ -18,7 +18,7 @@ public final class StreamCursor {
 
   private StreamNode node;
 
-  /** Forwards: where the next entry begins. Backwards: where the one before ends. */
+  /** The offset of the current entry in its node. */
   private int at;
 
   private boolean inNode;
@@ -27,7 +27,7 @@ public final class StreamCursor {
   private int flagsAt;
   private int fields;
 
-  /** Of the current entry: the next element to read, how many are left, the next name. */
+  /** The read position within the current entry's fields and values. */
   private int elementAt;
 
   private long elementsLeft;
@@ -45,7 +45,7 @@ public final class StreamCursor {
     node = place.isEnd() ? NONE : place.value();
   }
 
-  /** Goes to the next entry; false if there is none. */
+  /** Advances to the next entry; false at the end. */
   public boolean next() {
     return backwards ? nextBackwards() : nextForwards();
   }
@@ -61,7 +61,7 @@ public final class StreamCursor {
       }
       for (; !node.pack.isEnd(at); at = entryEnd()) {
         read(at);
-        if (isDeleted()) { // XSETID may go back behind it: then smaller ids follow.
+        if (isDeleted()) { // After XSETID, smaller IDs may follow a deleted entry.
           continue;
         }
         if (id.isAfter(end)) {
@@ -110,13 +110,13 @@ public final class StreamCursor {
     return false;
   }
 
-  /** Behind all elements of the current entry. */
+  /** The offset after the current entry. */
   private int entryEnd() {
     int p = elementAt;
     for (long left = elementsLeft; left > 0; left--) {
       p = node.pack.next(p);
     }
-    return node.pack.next(p); // The number of elements stands last.
+    return node.pack.next(p); // Skips the trailing element count.
   }
 
   private void read(int entryAt) {
@@ -144,7 +144,6 @@ public final class StreamCursor {
     return StreamNode.isDeleted(node.pack.number(flagsAt));
   }
 
-  /** Of the current entry. */
   public StreamId id() {
     return id;
   }
@@ -155,8 +154,7 @@ public final class StreamCursor {
   }
 
   /**
-   * The next name or value of the current entry, alternating; to be called at most twice per field.
-   * Good until the stream changes.
+   * Returns the current entry's field names and values alternately. Call at most twice per field.
    */
   public Slice nextText() {
     boolean name = nameIsNext;

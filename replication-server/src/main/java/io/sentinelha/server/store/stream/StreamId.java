@@ -1,11 +1,6 @@
 package io.sentinelha.server.store.stream;
 
-/**
- * The name of an entry: a time and a number within it.
- *
- * @param ms milliseconds, unsigned
- * @param seq unsigned
- */
+/** The ID of a stream entry: a millisecond time and a sequence number, both unsigned. */
 public record StreamId(long ms, long seq) implements Comparable<StreamId> {
 
   public static final StreamId MIN = new StreamId(0, 0);
@@ -35,7 +30,6 @@ public record StreamId(long ms, long seq) implements Comparable<StreamId> {
     return new StreamId(seq == 0 ? ms - 1 : ms, seq - 1);
   }
 
-  /** As clients write it. */
   @Override
   public String toString() {
     return Long.toUnsignedString(ms) + "-" + Long.toUnsignedString(seq);

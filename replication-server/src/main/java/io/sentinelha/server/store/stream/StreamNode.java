@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Some dozen entries in one listpack: number of entries and of deleted ones, the number of fields
- * of the first entry and their names, 0; then per entry flags, distance of its id from the first
- * one's, fields and values (values alone if the fields are those of the first entry), and how many
- * elements that were.
+ * A run of stream entries in one listpack, in Redis's format. The header (Redis's "master entry")
+ * holds the live and deleted counts, the first entry's field count and names, and 0. Each entry
+ * holds flags, its ID as a delta, fields and values (only values if the fields match the header),
+ * and its element count.
  */
 final class StreamNode {
 
   private static final long DELETED = 1;
   private static final long SAME_FIELDS = 2;
 
-  /** What a node begins with; what is left of it is given back when the node is full. */
+  /** The initial capacity. Unused capacity is released when the node is full. */
   private static final int ROOM = 256;
 
-  /** The id of the first entry that it had. */
+  /** The ID of the first entry ever added; the others are stored relative to it. */
   final StreamId master;
 
   final StreamPack pack;
 
-  /** The edition of the stream that may change it. */
+  /** The copy-on-write token of the stream that may modify this node. */
   final Object owner;
 
   private StreamNode(StreamId master, StreamPack pack, Object owner) {
@@ -32,7 +32,7 @@ final class StreamNode {
     this.owner = owner;
   }
 
-  /** A node with its first entry. */
+  /** Creates a node with its first entry. */
   static StreamNode begin(StreamId id, List<Slice> pairs, Object owner) {
     StreamPack pack = new StreamPack(ROOM);
     pack.append(1);
@@ -47,7 +47,7 @@ final class StreamNode {
     return node;
   }
 
-  /** A node from its bytes, which were checked. */
+  /** Wraps bytes that have passed {@link #isValid}. */
   static StreamNode of(StreamId master, byte[] bytes, Object owner) {
     return new StreamNode(master, new StreamPack(bytes), owner);
   }
@@ -56,12 +56,12 @@ final class StreamNode {
     return new StreamNode(master, new StreamPack(pack.toArray()), forOwner);
   }
 
-  /** Entries that are there. */
+  /** The number of live entries. */
   long count() {
     return pack.number(StreamPack.HEADER);
   }
 
-  /** Entries that were deleted, and take room still. */
+  /** The number of deleted entries that still take space. */
   long deleted() {
     return pack.number(deletedAt());
   }
@@ -132,7 +132,7 @@ final class StreamNode {
     pack.append(same ? fields + 3L : 2L * fields + 4);
   }
 
-  /** Marks the entry whose flags stand at a place as deleted. */
+  /** Marks the entry whose flags are at this offset as deleted. */
   void delete(int flagsAt) {
     pack.replace(flagsAt, pack.number(flagsAt) | DELETED);
     pack.replace(StreamPack.HEADER, count() - 1);
@@ -140,10 +140,10 @@ final class StreamNode {
   }
 
   /**
-   * Marks entries from the first on as deleted, as long as a condition holds for every one that it
-   * passes, deleted or not. None may be left then: as in Redis, the node stays.
+   * Marks up to {@code most} leading entries as deleted, stopping at the first entry, live or not,
+   * that fails the condition. As in Redis, the node remains even if no live entry does.
    *
-   * @return how many were marked; at most so many
+   * @return the number marked
    */
   long deleteFirst(long most, Predicate<StreamId> condition) {
     long gone = 0;
@@ -174,7 +174,7 @@ final class StreamNode {
     for (; left > 0; left--) {
       at = pack.next(at);
     }
-    return pack.next(at); // The number of elements stands last.
+    return pack.next(at); // Skips the trailing element count.
   }
 
   /** The id of its last entry, deleted or not. */
@@ -192,9 +192,9 @@ final class StreamNode {
         master.ms() + pack.number(msAt), master.seq() + pack.number(pack.next(msAt)));
   }
 
-  // --- Distrust ---
+  // --- Validation ---
 
-  /** Whether bytes from elsewhere are a node with at least one entry, deleted or not. */
+  /** Whether untrusted bytes form a node with at least one entry, live or deleted. */
   static boolean isValid(byte[] bytes) {
     if (!StreamPack.isValid(bytes)) {
       return false;
@@ -203,7 +203,7 @@ final class StreamNode {
     return check.passes();
   }
 
-  /** Walks a listpack that is one, and may not be a node. */
+  /** Checks that a valid listpack has the structure of a node. */
   private static final class Check {
     private final StreamPack pack;
     private int at = StreamPack.HEADER;
@@ -223,7 +223,7 @@ final class StreamNode {
       long gone = 0;
       while (!pack.isEnd(at)) {
         long flags = number();
-        boolean hasId = skipNumbers(2); // Differences, which may be any long.
+        boolean hasId = skipNumbers(2); // The ID deltas, which may have any value.
 
         long elements = hasMasterFields(flags) ? fields : number();
         if (flags < 0 || !hasId || elements < 0 || elements > pack.length()) {
@@ -242,7 +242,7 @@ final class StreamNode {
       return seen == count && gone == deleted && seen + gone > 0;
     }
 
-    /** The number that stands here; the least one if there is none. */
+    /** Reads an integer; {@link Long#MIN_VALUE} if the next element is not one. */
     private long number() {
       if (pack.isEnd(at) || !pack.isNumber(at)) {
         return Long.MIN_VALUE;

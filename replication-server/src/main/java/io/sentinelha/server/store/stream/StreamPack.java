@@ -9,14 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Texts and numbers as files have them: total size (4 bytes), number of elements (2 bytes, 65535
- * for "count them"), elements ({@link PackedEntry}), 0xFF.
+ * The listpack of a stream node, kept in RDB format: total size (4 bytes), element count (2 bytes,
+ * 65535 if unknown), elements ({@link PackedEntry}), 0xFF.
  */
 final class StreamPack {
 
   static final int HEADER = PackedEntry.HEADER;
 
-  /** Room for the number that ends an entry, so that a long value is not copied for it. */
+  /** Spare bytes for an entry's trailing count, so that appending it does not copy a long value. */
   private static final int TAIL = 16;
 
   private static final VarHandle INT =
@@ -26,10 +26,9 @@ final class StreamPack {
 
   private byte[] bytes;
 
-  /** Of the whole, with header and end. */
+  /** Includes the header and the terminator. */
   private int length;
 
-  /** An empty one. */
   StreamPack(int capacity) {
     bytes = new byte[Math.max(capacity, HEADER + 1)];
     bytes[HEADER] = PackedEntry.END;
@@ -37,7 +36,7 @@ final class StreamPack {
     INT.set(bytes, 0, length);
   }
 
-  /** One that was made before; not checked. */
+  /** Wraps an existing listpack without validation. */
   StreamPack(byte[] bytes) {
     this.bytes = bytes;
     this.length = bytes.length;
@@ -55,19 +54,16 @@ final class StreamPack {
     return Arrays.copyOf(bytes, length);
   }
 
-  /** Bytes that it takes on the heap. */
   int capacity() {
     return bytes.length;
   }
 
-  /** Gives back what it does not use, if that is worth a copy. */
+  /** Releases spare capacity if enough is unused to justify a copy. */
   void shrink() {
     if (bytes.length - length > length / 32) {
       bytes = toArray();
     }
   }
-
-  // --- Reading ---
 
   boolean isEnd(int at) {
     return bytes[at] == PackedEntry.END;
@@ -77,7 +73,7 @@ final class StreamPack {
     return PackedEntry.next(bytes, at);
   }
 
-  /** The element before the one at a place, or before the end. */
+  /** The offset of the element before this offset. */
   int previous(int at) {
     return PackedEntry.previous(bytes, at);
   }
@@ -86,7 +82,6 @@ final class StreamPack {
     return PackedEntry.isNumber(bytes, at);
   }
 
-  /** The number at a place where one stands. */
   long number(int at) {
     if (!isNumber(at)) {
       throw new IllegalStateException("no number in a listpack at " + at);
@@ -94,15 +89,12 @@ final class StreamPack {
     return PackedEntry.number(bytes, at);
   }
 
-  /** The element as text. */
   Slice text(int at) {
     if (isNumber(at)) {
       return Slice.of(Long.toString(number(at)).getBytes(StandardCharsets.ISO_8859_1));
     }
     return new Slice(bytes, PackedEntry.textStart(bytes, at), PackedEntry.textLength(bytes, at));
   }
-
-  // --- Changing ---
 
   void append(long number) {
     int at = open(PackedEntry.size(number));
@@ -114,7 +106,7 @@ final class StreamPack {
     PackedEntry.write(bytes, at, text.array(), text.start(), text.length());
   }
 
-  /** Puts another number where one stands; what follows may move. */
+  /** Replaces an integer element. Later elements may move. */
   void replace(int at, long number) {
     int before = next(at) - at;
     int after = PackedEntry.size(number);
@@ -127,7 +119,7 @@ final class StreamPack {
     PackedEntry.write(bytes, at, number);
   }
 
-  /** Makes room for an element at the end; returns its place. */
+  /** Reserves space for an element at the end; returns its offset. */
   private int open(int size) {
     reserve(size);
     int at = length - 1;
@@ -148,7 +140,7 @@ final class StreamPack {
     }
   }
 
-  /** Whether bytes from elsewhere are a listpack that all methods can be called on. */
+  /** Whether untrusted bytes form a valid listpack. */
   static boolean isValid(byte[] bytes) {
     try {
       PackedEntry.check(bytes);

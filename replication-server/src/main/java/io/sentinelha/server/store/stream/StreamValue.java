@@ -11,18 +11,15 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream: entries in the order of their ids, packed in nodes as files have them, and groups of
- * consumers. It may be empty and still be there.
+ * A Redis stream: entries in ID order, packed into listpack nodes, and consumer groups. Unlike
+ * other collections, it may be empty.
  *
- * <p>To write it to a file: {@link #forEachNode}, the counters, {@link #forEachGroup} with {@link
- * ConsumerGroup#forEachPending} and {@link ConsumerGroup#forEachConsumer}; this works on a {@link
- * #frozen} one on another thread. To read it: an empty one, {@link #addNode} for each node, {@link
- * #restore}, then {@link #addGroup}, for each consumer {@link ConsumerGroup#addConsumer} and for
- * each of its pending entries {@link ConsumerGroup#pend}.
+ * <p>To load one, call {@link #addNode} for each node, then {@link #restore}, then {@link
+ * #addGroup}, {@link ConsumerGroup#addConsumer} and {@link ConsumerGroup#pend}.
  */
 public final class StreamValue implements Value {
 
-  /** A node must not become larger, whatever the settings say. */
+  /** The maximum node size, regardless of the configuration. */
   public static final int LARGEST_NODE = 1 << 30;
 
   private static final int OBJECT_BYTES = 176;
@@ -33,7 +30,7 @@ public final class StreamValue implements Value {
   private final Sorted<Slice, ConsumerGroup> groups;
   private final ConsumerGroup.Tally tally = new ConsumerGroup.Tally();
 
-  /** Nodes and groups of another edition are shared, and copied before they change. */
+  /** The copy-on-write token: nodes and groups with another owner are copied before a write. */
   private Object edition = new Object();
 
   private long bytes;
@@ -48,7 +45,6 @@ public final class StreamValue implements Value {
     this.groups = groups;
   }
 
-  /** An empty stream. */
   public StreamValue() {
     this(new Sorted<>(Comparator.<StreamId>naturalOrder()), new Sorted<>(ConsumerGroup.BY_BYTES));
   }
@@ -126,7 +122,7 @@ public final class StreamValue implements Value {
     return firstId;
   }
 
-  /** The greatest id that was taken out of the middle. */
+  /** The greatest ID that XDEL has removed. */
   public StreamId maxDeletedId() {
     return maxDeletedId;
   }
@@ -136,7 +132,7 @@ public final class StreamValue implements Value {
     return entriesAdded;
   }
 
-  /** Sets what is no property of the entries. */
+  /** Sets the metadata that cannot be derived from the entries, for loading and XSETID. */
   public void restore(StreamId last, StreamId maxDeleted, long added) {
     lastId = last;
     maxDeletedId = maxDeleted;
@@ -151,7 +147,7 @@ public final class StreamValue implements Value {
 
   // --- Entries ---
 
-  /** Entries between two ids, both included; when backwards, from the greater one down. */
+  /** Iterates over an inclusive ID range. */
   public StreamCursor range(StreamId least, StreamId greatest, boolean backwards) {
     return new StreamCursor(nodes, least, greatest, backwards);
   }
@@ -182,12 +178,12 @@ public final class StreamValue implements Value {
   }
 
   /**
-   * Adds an entry behind all others.
+   * Appends an entry.
    *
-   * @param id greater than {@link #lastId}
-   * @param pairs names and values, alternating; copied
-   * @param maxBytes a node that would have more gets no more entries
-   * @param maxEntries the same; 0 for any number
+   * @param id must be greater than {@link #lastId}
+   * @param pairs alternating fields and values; copied
+   * @param maxBytes the node size at which a new node is started
+   * @param maxEntries the same limit in entries; 0 for none
    */
   public void append(StreamId id, List<Slice> pairs, int maxBytes, long maxEntries) {
     long size = 0;
@@ -236,7 +232,7 @@ public final class StreamValue implements Value {
     return mine;
   }
 
-  /** Takes entries out; returns how many were there. */
+  /** Deletes entries; returns how many existed. */
   public long delete(List<StreamId> ids) {
     long count = 0;
     boolean first = false;
@@ -276,14 +272,14 @@ public final class StreamValue implements Value {
   }
 
   /**
-   * Takes entries off the beginning until so many are left.
+   * Removes the oldest entries until {@code left} remain; returns the number removed.
    *
-   * @param whole only nodes as a whole, so that up to a node more are left
-   * @param limit of entries to take; 0 for any number
+   * @param whole whether to remove only whole nodes, as with {@code MAXLEN ~}
+   * @param limit the maximum to remove; 0 for no limit
    */
   public long trimToLength(long left, boolean whole, long limit) {
     if (length <= left) {
-      return 0; // So it is with most XADDs, and a snapshot needs no copy of the first node.
+      return 0; // The common case for XADD; avoids copying a node shared with a snapshot.
     }
     return trim(
         node -> length - node.count() >= left,
@@ -292,7 +288,7 @@ public final class StreamValue implements Value {
         limit);
   }
 
-  /** As {@link #trimToLength}, until no entry is before an id. */
+  /** Like {@link #trimToLength}, for MINID. */
   public long trimBefore(StreamId least, boolean whole, long limit) {
     return trim(
         node -> node.lastId().isBefore(least),
@@ -333,19 +329,18 @@ public final class StreamValue implements Value {
     return groups.size();
   }
 
-  /** All groups by name. */
+  /** Visits the groups in name order. */
   public void forEachGroup(Consumer<ConsumerGroup> taker) {
     for (Sorted<Slice, ConsumerGroup>.Place at = groups.first(); !at.isEnd(); at.next()) {
       taker.accept(at.value());
     }
   }
 
-  /** A group to look at. */
   public @Nullable ConsumerGroup group(Slice name) {
     return groups.get(name);
   }
 
-  /** A group to change; good until the stream is frozen. */
+  /** Returns a group for writing, valid until the stream is next frozen. */
   public @Nullable ConsumerGroup groupToChange(Slice name) {
     ConsumerGroup group = groups.get(name);
     if (group == null || group.owner == edition) {
@@ -376,12 +371,11 @@ public final class StreamValue implements Value {
     return true;
   }
 
-  // --- Files ---
+  // --- RDB ---
 
-  /** Takes a node: a listpack as files have it. */
   @FunctionalInterface
   public interface NodeTaker {
-    /** The bytes are good until this returns. */
+    /** Receives a node's listpack in RDB format, valid only during this call. */
     void accept(StreamId first, byte[] bytes, int length);
   }
 
@@ -389,7 +383,6 @@ public final class StreamValue implements Value {
     return nodes.size();
   }
 
-  /** All nodes in their order. */
   public void forEachNode(NodeTaker taker) {
     for (Sorted<StreamId, StreamNode>.Place at = nodes.first(); !at.isEnd(); at.next()) {
       StreamNode node = at.value();
@@ -397,12 +390,7 @@ public final class StreamValue implements Value {
     }
   }
 
-  /**
-   * Adds a node from a file behind all others.
-   *
-   * @param listpack kept, not copied
-   * @return false if it is damaged, or not behind them: nothing was added
-   */
+  /** Appends a node from an RDB file and retains the array; false if corrupt or out of order. */
   public boolean addNode(StreamId first, byte[] listpack) {
     if (!StreamNode.isValid(listpack)) {
       return false;

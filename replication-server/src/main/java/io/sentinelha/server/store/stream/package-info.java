@@ -1,7 +1,4 @@
-/**
- * Streams: entries in packed nodes, consumer groups with what they have not acknowledged yet. All
- * of it can be frozen for another thread in no time, and goes on changing.
- */
+/** Streams, their consumer groups and pending entries, with constant-time snapshots. */
 @NullMarked
 package io.sentinelha.server.store.stream;
 
