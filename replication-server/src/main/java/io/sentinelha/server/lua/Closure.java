@@ -6,11 +6,7 @@ import java.util.List;
 /** A Lua function with the variables that it has captured. */
 final class Closure implements LuaFunction {
 
-  /**
-   * What the parser makes of a function.
-   *
-   * @param depth of its syntax tree, and so of the Java stack that it needs
-   */
+  /** A parsed function. {@code depth} is that of its syntax tree, which bounds its stack use. */
   record Code(
       String chunk,
       List<Variable.Local> parameters,

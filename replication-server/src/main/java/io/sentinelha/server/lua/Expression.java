@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A node of the syntax tree that has a value. */
+/** A Lua expression: a syntax tree node that evaluates itself. */
 @FunctionalInterface
 interface Expression {
 
   Object value(Frame frame);
 
-  /** What errors call it, as in {@code local 'x'}; empty if it has no name. */
+  /** Its name in error messages, such as {@code local 'x'}; empty if it has none. */
   default String name() {
     return "";
   }
 
-  /** The values of a list, whose last member may give any number. */
+  /** Evaluates a list, whose last expression may yield any number of values. */
   static Object[] values(Frame frame, List<Expression> list) {
     Object[] values = new Object[list.size()];
     for (int i = 0; i < values.length; i++) {
@@ -34,7 +34,7 @@ interface Expression {
     return values;
   }
 
-  /** A call, or the three dots. */
+  /** An expression with multiple results: a call or {@code ...}. */
   interface Several extends Expression {
     Object[] all(Frame frame);
 
@@ -60,7 +60,7 @@ interface Expression {
     }
   }
 
-  /** With a method, {@code target:method(arguments)}. */
+  /** A function call, or a method call {@code target:method(arguments)}. */
   record Invocation(
       Expression target, @Nullable String method, List<Expression> arguments, int line)
       implements Several {

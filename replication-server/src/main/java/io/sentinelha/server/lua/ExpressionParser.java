@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads expressions. */
+/** Parses Lua expressions by precedence climbing. */
 final class ExpressionParser {
 
   private static final Set<String> SUFFIXES = Set.of(".", "[", ":", "(", "{", Lexer.STRING);
@@ -30,7 +30,7 @@ final class ExpressionParser {
     return above(0);
   }
 
-  /** As far as operators bind tighter than this. */
+  /** Parses as long as operators bind more tightly than this priority. */
   private Expression above(int priority) {
     int level = parser.descend();
     int chain = parser.beginChain();
@@ -129,7 +129,7 @@ final class ExpressionParser {
     int line = in.take().line();
     Expression inner = one();
     in.close(")", "(", line);
-    return frame -> inner.value(frame); // One value, and nothing to assign to.
+    return frame -> inner.value(frame); // Yields one value and is not assignable.
   }
 
   private Expression bracketed() {

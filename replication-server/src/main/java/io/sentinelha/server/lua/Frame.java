@@ -2,7 +2,7 @@ package io.sentinelha.server.lua;
 
 import org.jspecify.annotations.Nullable;
 
-/** One call of a Lua function. */
+/** The stack frame of one Lua function call: locals, upvalues and results. */
 final class Frame {
 
   final Lua lua;
@@ -22,7 +22,7 @@ final class Frame {
     this.upvalues = upvalues;
   }
 
-  /** Notes where the next operation stands, in case it fails. */
+  /** Records the source line of the next operation, for error messages. */
   Lua at(int number) {
     line = number;
     lua.line = number;

@@ -2,7 +2,7 @@ package io.sentinelha.server.lua;
 
 import io.sentinelha.resp.server.loop.HeapRoom;
 
-/** Makes a script fail before it fills the heap, which would end the server. */
+/** Checks a script's allocations, so that it fails with a Lua error before it exhausts the heap. */
 public final class Heap {
 
   private static final long UNCHECKED_BYTES = 16 << 10;
@@ -10,14 +10,14 @@ public final class Heap {
 
   private Heap() {}
 
-  /** To be called before so much is allocated in one piece. */
+  /** Call before allocating this many bytes at once. */
   public static void reserve(long bytes) {
     if (bytes > UNCHECKED_BYTES) {
       check(bytes);
     }
   }
 
-  /** Appends; a builder doubles when it grows, and is copied in the end. */
+  /** Reserves four times the length, because the builder doubles and is copied at the end. */
   public static void append(StringBuilder to, CharSequence more) {
     long needed = (long) to.length() + more.length();
     if (needed > to.capacity()) {

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts source into tokens. The kind of a keyword or a symbol is its own spelling. */
+/** Splits Lua source into tokens. The kind of a keyword or symbol token is its own text. */
 final class Lexer {
 
   static final String NAME = "<name>";
@@ -51,7 +51,7 @@ final class Lexer {
     return token.line;
   }
 
-  /** Of the token that was taken last. */
+  /** The line of the last consumed token. */
   int lastLine() {
     return lastLine;
   }

@@ -4,13 +4,13 @@ import static io.sentinelha.server.lua.Values.NIL;
 
 import org.jspecify.annotations.Nullable;
 
-/** One world of Lua: its globals, its limits, and the operations that metatables can change. */
+/** A Lua interpreter state: globals, stack and step accounting, and operations with metamethods. */
 public final class Lua {
 
   private static final int STEPS_PER_LOOK = 512;
   private static final int LONGEST_META_CHAIN = 100;
 
-  /** In nodes of the syntax tree; far less than the data thread's stack holds. */
+  /** The maximum depth in syntax tree nodes; far below what the data thread's stack holds. */
   private static final int DEEPEST = 60_000;
 
   private final LuaTable globals = new LuaTable();
@@ -21,7 +21,7 @@ public final class Lua {
   int line;
 
   /**
-   * A world without libraries.
+   * Creates a state without libraries.
    *
    * @param watchdog called every 512 steps of a script; what it throws ends the script, and only a
    *     {@link LuaError} can be caught there
@@ -38,17 +38,17 @@ public final class Lua {
     return stringMetatable;
   }
 
-  /** The line that runs, or ran last. */
+  /** The source line that is running or ran last. */
   public int line() {
     return line;
   }
 
-  /** Throws a {@link LuaError} with the position of a mistake. */
+  /** Throws a {@link LuaError} with the position of a syntax error. */
   public LuaFunction compile(String source, String chunk) {
     return new Closure(this, new Parser(new Lexer(source, chunk)).chunk(), new Variable.Cell[0]);
   }
 
-  /** To be called in every loop whose length a script chooses. */
+  /** Call in every loop whose length a script controls, so that the script can be interrupted. */
   public void step() {
     if (++steps == STEPS_PER_LOOK) {
       steps = 0;
@@ -57,7 +57,7 @@ public final class Lua {
     }
   }
 
-  /** Counts the stack, so that it never overflows in the middle of a command. */
+  /** Limits the depth, so that the JVM stack never overflows in the middle of a command. */
   void enter(int nodes) {
     if (depth + nodes > DEEPEST) {
       throw new LuaError("stack overflow");

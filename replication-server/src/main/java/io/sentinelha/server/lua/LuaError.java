@@ -1,6 +1,8 @@
 package io.sentinelha.server.lua;
 
-/** An error that a script can catch. It learns its position from the functions that it leaves. */
+/**
+ * A Lua error, which {@code pcall} can catch. Its source position is added as the stack unwinds.
+ */
 public final class LuaError extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
@@ -9,7 +11,7 @@ public final class LuaError extends RuntimeException {
   private int level;
   private String origin = "";
 
-  /** With the position in the running function in front. */
+  /** The message will be prefixed with the position in the running function. */
   public LuaError(String message) {
     this(message, 1);
   }

@@ -1,6 +1,6 @@
 package io.sentinelha.server.lua;
 
-/** A function, written in Lua or in Java. */
+/** A function that scripts can call, implemented in Lua or in Java. */
 @FunctionalInterface
 public interface LuaFunction {
 

@@ -8,15 +8,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A table: an array for the keys from 1 on, and the other keys in the order of their arrival. */
+/** A Lua table: an array part for the keys from 1 up, and a hash part in insertion order. */
 public final class LuaTable {
 
   static final int BYTES_PER_FIELD = 64;
   private static final int LONG_ARRAY = 1 << 16;
 
-  /**
-   * One key outside the array. A cleared one stays until the table grows, so that next finds it.
-   */
+  /** An entry of the hash part. One set to nil stays until the table grows, for {@code next}. */
   private static final class Field {
     final Object key;
     Object value;
@@ -41,7 +39,7 @@ public final class LuaTable {
     this(Values.NONE);
   }
 
-  /** Takes the array over. */
+  /** Takes ownership of the array. */
   public LuaTable(Object[] items) {
     array = items;
     size = items.length;
@@ -84,9 +82,7 @@ public final class LuaTable {
     return this;
   }
 
-  /**
-   * The array of a queue is mostly empty. Instead of growing, it gives what is left to the fields.
-   */
+  /** Moves a mostly empty array part, as a queue leaves it, to the hash part instead of growing. */
   private boolean hasShedArray() {
     if (size < array.length
         || size < LONG_ARRAY
@@ -102,7 +98,7 @@ public final class LuaTable {
     return true;
   }
 
-  /** The keys that follow move into the array too. */
+  /** Also moves the consecutive keys that follow from the hash part to the array. */
   private void append(Object value) {
     for (Object next = value; next != NIL; next = at(size + 1)) {
       if (size == array.length) {
@@ -162,7 +158,7 @@ public final class LuaTable {
     return index(key) == 0 ? 0.0 : key;
   }
 
-  /** An index whose value is not nil while the next one's is. */
+  /** Lua's {@code #}: an index whose value is not nil while the next one is. */
   public int length() {
     if (size == 0 || array[size - 1] != NIL) {
       return size;
@@ -203,7 +199,7 @@ public final class LuaTable {
     return field == null ? Values.several(NIL) : Values.several(field.key, field.value);
   }
 
-  /** One after the other, as {@link #next} finds them: a list would take more than the table. */
+  /** Streams the keys lazily in the order of {@link #next}, to avoid allocating a list. */
   public Stream<Object> keys() {
     return Stream.iterate(next(NIL)[0], key -> key != NIL, key -> next(key)[0]);
   }
@@ -218,8 +214,7 @@ public final class LuaTable {
   }
 
   /**
-   * Makes it read-only, with all tables that it leads to, so that no script changes another's
-   * world.
+   * Makes this table and all reachable ones read-only, so that scripts cannot affect each other.
    */
   public void freeze() {
     if (!isReadOnly) {
@@ -235,7 +230,7 @@ public final class LuaTable {
     }
   }
 
-  /** For the host: sets a name also in a table that is read-only. */
+  /** Lets the server set a field even in a read-only table. */
   public void force(String name, Object value) {
     setField(name, value);
   }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers as C's strtod reads them and its printf writes them. */
+/** Parses and formats Lua numbers as C's {@code strtod} and {@code printf} do. */
 public final class NumberText {
 
   private static final int LUA_DIGITS = 14;
@@ -18,7 +18,7 @@ public final class NumberText {
 
   private NumberText() {}
 
-  /** Null if it is no number. */
+  /** Returns null if the text is not a number. */
   public static @Nullable Double parse(String spelled) {
     String text = withoutBlanks(spelled).toLowerCase(Locale.ROOT);
     if (DECIMAL.matcher(text).matches()) {

@@ -4,7 +4,7 @@ import static io.sentinelha.server.lua.Values.NIL;
 
 import java.util.function.DoubleBinaryOperator;
 
-/** What each operator does, and how tightly it binds. */
+/** Builds the expressions for Lua's operators and defines their precedence. */
 final class Operators {
 
   static final int UNARY_PRIORITY = 7;
@@ -23,7 +23,7 @@ final class Operators {
     this.line = line;
   }
 
-  /** 0 for what is no binary operator. */
+  /** Returns 0 if the symbol is not a binary operator. */
   static int priority(String symbol) {
     return switch (symbol) {
       case "or" -> 1;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads statements and functions, by the grammar of the Lua 5.1 manual. */
+/** Parses statements and function bodies by the grammar of the Lua 5.1 manual. */
 final class Parser {
 
   private static final int MOST_LOCALS = 200;
@@ -35,7 +35,7 @@ final class Parser {
     return scope;
   }
 
-  /** The tree gets a level deeper; returns the level to come back to. */
+  /** Enters a nesting level; returns the level to pass to {@link #ascendTo}. */
   int descend() {
     if (depth == DEEPEST) {
       throw in.error("chunk has too many syntax levels");
@@ -47,7 +47,7 @@ final class Parser {
   /**
    * Begins a chain such as {@code a + b + c} or {@code a.b().c}, whose tree grows at its root.
    *
-   * @return what {@link #endChain} wants
+   * @return the argument for {@link #endChain}
    */
   int beginChain() {
     int before = scope.deepest;
@@ -55,7 +55,7 @@ final class Parser {
     return before;
   }
 
-  /** All that the chain has so far goes a level deeper. */
+  /** Accounts for one more link, which deepens the whole chain. */
   void lengthenChain() {
     if (++scope.deepest > DEEPEST_TREE) {
       throw in.error("chunk has too many syntax levels");
@@ -70,7 +70,7 @@ final class Parser {
     depth = level;
   }
 
-  /** From the parenthesis of the parameters on. */
+  /** Parses a function, starting at its parameter list. */
   Expression function(boolean isMethod, int line) {
     Scope outer = scope;
     scope = new Scope(outer);
@@ -94,10 +94,7 @@ final class Parser {
     };
   }
 
-  /**
-   * A function that never says {@code ...} finds those values in a table {@code arg}, as in Lua
-   * 5.0.
-   */
+  /** As in Lua 5.0, a vararg function that never uses {@code ...} gets a table {@code arg}. */
   private Statement varargBody() {
     int arg = scope.declare("arg").slot();
     Statement body = statements();

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The names that one function can see, while it is parsed. */
+/** The parser's symbol table for one Lua function: its locals and captured upvalues. */
 final class Scope {
 
   private final @Nullable Scope outer;
   private final List<String> locals = new ArrayList<>();
 
-  /** Variables of the function around it, in the order of its upvalues. */
+  /** The captured variables of the enclosing function, in upvalue order. */
   final List<Variable> captured = new ArrayList<>();
 
   boolean hasVarargs;
@@ -27,7 +27,7 @@ final class Scope {
     return locals.size();
   }
 
-  /** A block has ended: only so many locals stay visible. */
+  /** Drops the locals of a block that has ended. */
   void shrinkTo(int size) {
     locals.subList(size, locals.size()).clear();
   }

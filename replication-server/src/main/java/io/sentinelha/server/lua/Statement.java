@@ -3,11 +3,10 @@ package io.sentinelha.server.lua;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A node of the syntax tree that does something. */
+/** A Lua statement: a syntax tree node that executes itself. */
 @FunctionalInterface
 interface Statement {
 
-  /** How it goes on. */
   enum Flow {
     NEXT,
     BREAK,
@@ -47,7 +46,7 @@ interface Statement {
     };
   }
 
-  /** Both while and repeat. */
+  /** A {@code while} or {@code repeat} loop. */
   static Statement loop(Expression onlyIf, Statement body, Expression until, int line) {
     return frame -> {
       Flow flow = Flow.NEXT;
@@ -74,7 +73,7 @@ interface Statement {
       double first = bound(from.value(frame), "initial value");
       double limit = bound(to.value(frame), "limit");
       double step = bound(by.value(frame), "step");
-      first = first - step + step; // Lua begins a step before, and the rounding shows.
+      first = first - step + step; // Lua starts one step early, which affects rounding.
       Flow flow = Flow.NEXT;
       for (double i = first; flow == Flow.NEXT && (step > 0 ? i <= limit : i >= limit); i += step) {
         frame.lua.step();

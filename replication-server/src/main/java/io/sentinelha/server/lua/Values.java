@@ -3,7 +3,8 @@ package io.sentinelha.server.lua;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Types and conversions. A value is NIL, NULL, a Boolean, Double, String, LuaTable or LuaFunction.
+ * Type tests and conversions for Lua values, which are represented as NIL, NULL, Boolean, Double,
+ * String, {@link LuaTable} or {@link LuaFunction}.
  */
 public final class Values {
 
@@ -41,7 +42,7 @@ public final class Values {
     return value instanceof LuaTable ? "table" : "function";
   }
 
-  /** A number, or a string that spells one; else null. */
+  /** Coerces a number or a numeric string; otherwise null. */
   public static @Nullable Double number(Object value) {
     if (value instanceof Double number) {
       return number;
@@ -49,7 +50,7 @@ public final class Values {
     return value instanceof String text ? NumberText.parse(text) : null;
   }
 
-  /** A string, or a number as one; else null. */
+  /** Coerces a string or a number to a string; otherwise null. */
   public static @Nullable String text(Object value) {
     if (value instanceof String text) {
       return text;
@@ -77,12 +78,12 @@ public final class Values {
         : a.equals(b);
   }
 
-  /** C's cast on x86-64, where what does not fit becomes the smallest number. */
+  /** C's cast on x86-64, where an out-of-range value becomes the minimum long. */
   public static long truncate(double number) {
     return number < 0x1p63 ? (long) number : Long.MIN_VALUE;
   }
 
-  /** One of several values; nil where there are too few. */
+  /** Returns nil if the index is past the end. */
   public static Object at(Object[] values, int index) {
     return index < values.length ? values[index] : NIL;
   }
@@ -91,7 +92,7 @@ public final class Values {
     return values;
   }
 
-  /** As in C, where Java has no number for a base of one and an endless exponent. */
+  /** C's {@code pow}, which returns 1 in cases where {@link Math#pow} returns NaN. */
   public static double power(double base, double exponent) {
     return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : Math.pow(base, exponent);
   }

@@ -2,7 +2,7 @@ package io.sentinelha.server.lua;
 
 import java.util.List;
 
-/** A local variable of the running function, or of one around it. */
+/** A Lua local variable or upvalue, resolved to its slot at parse time. */
 interface Variable extends Expression {
 
   /** Holds a variable that closures share. */

@@ -1,10 +1,9 @@
 /**
- * Lua 5.1, as Redis has it: a parser, and a syntax tree that runs itself. It knows nothing of the
- * server.
+ * A tree-walking interpreter for Lua 5.1, the version in Redis. It does not depend on the server.
  *
- * <p>Own code, because scripts write data: luaj is Lua 5.2 and turns fractions into text with the
- * precision of a float, and a native Lua can end the process. Here time, stack and memory are all
- * accounted for.
+ * <p>Existing interpreters do not fit: luaj implements Lua 5.2 and formats numbers with float
+ * precision, which would alter stored data, and a native Lua can crash the process. This one
+ * accounts for time, stack and memory.
  */
 @NullMarked
 package io.sentinelha.server.lua;

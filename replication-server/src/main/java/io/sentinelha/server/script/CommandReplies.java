@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The connection of scripts: takes the reply to a command, and makes a Lua value of it. */
+/** The transport behind {@code redis.call}: buffers a RESP reply and converts it to a Lua value. */
 final class CommandReplies extends NoTransport {
 
   private final List<String> parts = new ArrayList<>();
@@ -30,7 +30,7 @@ final class CommandReplies extends NoTransport {
         parts.add(new String(bytes, from, length, ISO_8859_1));
       }
     } catch (LuaError e) {
-      overflow = e; // The command must come to its end first.
+      overflow = e; // Thrown later, because the command must finish first.
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** FCALL and FUNCTION. What a master or a file brings is taken unchecked: it was checked then. */
+/** Implements FCALL and FUNCTION. Libraries from the master or the AOF are not validated again. */
 final class FunctionCommands {
 
   private static final CommandError NO_LIBRARY = CommandError.of("ERR Library not found");

@@ -11,7 +11,7 @@ import io.sentinelha.server.engine.Call;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** FUNCTION LIST and FUNCTION STATS. */
+/** Writes the replies to FUNCTION LIST and FUNCTION STATS. */
 record FunctionReports(Functions functions, Runner runner) {
 
   private static final String ENGINE = "LUA";

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The callable form of the libraries that the data holds. Files and masters bring sources, which
- * are compiled when they are first needed; one that fails here is kept for servers that can run it.
+ * Compiles and caches the dataset's function libraries on first use. A library that does not
+ * compile here stays in the dataset, for servers that can run it.
  */
 final class Functions {
 
@@ -24,7 +24,7 @@ final class Functions {
 
   private static final Duration LONGEST_LOAD = Duration.ofMillis(500);
 
-  /** What was loaded in time once may take longer here, or on a busy machine. */
+  /** A library that once loaded in time may take longer on this or a busier machine. */
   private static final Duration LONGEST_RELOAD = Duration.ofSeconds(10);
 
   private final Libraries sources;
@@ -49,7 +49,7 @@ final class Functions {
     return members;
   }
 
-  /** Compiles what a client brings, and refuses it if a function would exist twice. */
+  /** Compiles libraries sent by a client, and rejects duplicate function names. */
   void check(List<byte[]> added, boolean replacesAll) {
     Map<String, Library> fresh = new LinkedHashMap<>();
     added.stream()

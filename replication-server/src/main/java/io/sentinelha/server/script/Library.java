@@ -21,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A library of functions, compiled and run once so that it has registered them. */
+/** One compiled FUNCTION LOAD library, with its own Lua state and the functions it registered. */
 final class Library {
 
   static final String CHUNK = "user_function";
@@ -39,7 +39,7 @@ final class Library {
   final byte[] source;
   final Lua lua;
 
-  /** By name in lower case, which is how they are called. */
+  /** By lower-case name, because FCALL ignores case. */
   final Map<String, Member> members = new LinkedHashMap<>();
 
   private final Runner runner;
@@ -86,8 +86,8 @@ final class Library {
   }
 
   /**
-   * Meanwhile it sees no global but a small {@code redis}: a Redis that follows must be able to
-   * load it.
+   * While loading, only a minimal {@code redis} table is visible, as in Redis. Otherwise a Redis
+   * replica might fail to load the library.
    */
   private void load(LuaFunction chunk, Duration patience) {
     Map<String, Object> hidden = new LinkedHashMap<>();

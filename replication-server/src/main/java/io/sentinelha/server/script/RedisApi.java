@@ -24,7 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The table {@code redis} of scripts and functions. */
+/**
+ * The {@code redis} table that Lua scripts see: {@code redis.call}, {@code redis.log} and so on.
+ */
 final class RedisApi {
 
   private static final Logger log = LoggerFactory.getLogger(RedisApi.class);
@@ -38,7 +40,7 @@ final class RedisApi {
     this.runner = runner;
   }
 
-  /** A world with all libraries, in which no global can be changed or made. */
+  /** Creates a Lua state with all libraries and read-only globals. */
   static Lua world(Runner runner, Runnable watchdog) {
     Lua lua = new Lua(watchdog);
     BaseLibrary.install(lua, runner.dice);
@@ -46,7 +48,7 @@ final class RedisApi {
     return lua;
   }
 
-  /** Read-only, and a name that it lacks is an error. */
+  /** Makes a table read-only, and makes reading a missing name an error. */
   static void seal(LuaTable names) {
     LuaTable metatable = new LuaTable();
     define(
@@ -62,7 +64,7 @@ final class RedisApi {
     names.freeze();
   }
 
-  /** What a library may use while it is loaded, too. */
+  /** The part of the API that is also available during FUNCTION LOAD. */
   static LuaTable basics() {
     double version =
         Stream.of(Engine.REDIS_VERSION.split("\\."))
@@ -100,13 +102,13 @@ final class RedisApi {
     define(redis, "setresp", this::setProtocol);
     define(redis, "set_repl", this::setReplication);
     define(redis, "acl_check_cmd", this::isAllowed);
-    define(redis, "replicate_commands", a -> true); // Effects are always what is replicated.
+    define(redis, "replicate_commands", a -> true); // Effects replication is always on.
     define(redis, "breakpoint", a -> false); // As in Redis while no debugger is attached.
     define(redis, "debug", a -> Values.several());
     return redis;
   }
 
-  /** What the client is told of an error that nothing caught. */
+  /** The error reply for an uncaught Lua error. */
   static String message(LuaError error) {
     if (error.value() instanceof LuaTable table) {
       return table.get("err") instanceof String text ? text : "ERR unknown error";
@@ -157,7 +159,7 @@ final class RedisApi {
         throw error("Lua redis lib command arguments must be strings or integers");
       }
       bytes += text.length();
-      Heap.reserve(4 * bytes); // It is copied into the request, the data and the streams.
+      Heap.reserve(4 * bytes); // Copied to the request, the dataset, the AOF and replicas.
       words[i] = text.getBytes(ISO_8859_1);
     }
     return Args.of(words);

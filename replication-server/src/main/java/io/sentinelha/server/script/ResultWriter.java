@@ -7,12 +7,12 @@ import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
 import java.util.Iterator;
 
-/** Makes a reply of what a script returns. */
+/** Converts a script's return value to a RESP reply. */
 final class ResultWriter {
 
   private static final int DEEPEST = 8_000;
 
-  /** Tables can share their parts, so a small value can stand for an endless reply. */
+  /** Tables can share subtables, so a small value can expand to an unbounded reply. */
   private static final long MOST_VALUES = 100_000_000;
 
   private final Reply reply;

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one script at a time. When one takes too long, others are told BUSY and may kill it. */
+/**
+ * Runs scripts and functions one at a time. After {@code busy-reply-threshold}, other clients get
+ * BUSY replies and may kill the script.
+ */
 final class Runner {
 
   private static final Logger log = LoggerFactory.getLogger(Runner.class);
@@ -98,7 +101,7 @@ final class Runner {
     return CommandError.latin(message + " script: " + script.name() + ", on @" + origin + ".");
   }
 
-  /** Called again and again by whatever Lua runs. */
+  /** The watchdog, which the interpreter calls periodically. */
   void watch() {
     ScriptRun run = running;
     if (run == null || threshold.value() == 0 || run.millis() < threshold.value()) {
@@ -115,7 +118,7 @@ final class Runner {
     }
     isServerEnding = !run.call.client().transport().serveOthers();
     if (isServerEnding) {
-      engine.propagator().discard(); // Half a script must reach neither a file nor a replica.
+      engine.propagator().discard(); // A partial script must not reach the AOF or a replica.
     }
     if (isKilled || isServerEnding) {
       throw new Killed();

@@ -7,11 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A script or a function that can be run.
+ * A compiled EVAL script or function, with its flags.
  *
  * @param name a script's SHA-1, or the name of a function
- * @param hasDeclared whether it says by its flags what it does; else each command is judged as it
- *     comes
+ * @param hasDeclared whether it declares flags; otherwise each command is checked when called
  */
 record Script(String name, LuaFunction body, Set<Flag> flags, boolean hasDeclared) {
 

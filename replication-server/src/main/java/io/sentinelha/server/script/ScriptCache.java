@@ -9,16 +9,16 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scripts that are known by their SHA-1. An application that puts its values into the text
- * sends a new one with every call, and a compiled script takes some fifteen times its text. So only
- * the last used stay compiled, and texts that came by EVAL alone are forgotten in the end.
+ * The script cache behind EVALSHA. Applications that embed values in scripts send a new one with
+ * every call, and a compiled script takes about 15 times its source. So only recently used scripts
+ * stay compiled, and sources sent only by EVAL are eventually evicted.
  */
 final class ScriptCache {
 
   static final long COMPILED_BYTES = 2 << 20;
   static final long EVALUATED_BYTES = 32 << 20;
 
-  /** The name and the entry of a map, counted with each text. */
+  /** The overhead per script for its SHA-1 and map entry. */
   private static final int ENTRY_BYTES = 200;
 
   private final BiFunction<String, String, Script> compiler;
@@ -27,12 +27,12 @@ final class ScriptCache {
   private final Recent<Script> compiled = new Recent<>(COMPILED_BYTES);
   private long loadedBytes;
 
-  /** The compiler gets the SHA-1 and the text, and throws if that is no script. */
+  /** The compiler receives the SHA-1 and the source, and throws on a syntax error. */
   ScriptCache(BiFunction<String, String, Script> compiler) {
     this.compiler = compiler;
   }
 
-  /** For SCRIPT LOAD: it stays known. */
+  /** For SCRIPT LOAD: the source is never evicted. */
   Script load(String source) {
     String sha = Sources.sha1(source);
     Script script = compile(sha, source);
@@ -43,7 +43,7 @@ final class ScriptCache {
     return script;
   }
 
-  /** For EVAL: it stays known until very many others have been used since. */
+  /** For EVAL: the source is evicted when it is the least recently used. */
   Script evaluate(String source) {
     String sha = Sources.sha1(source);
     Script script = compile(sha, source);
@@ -66,7 +66,7 @@ final class ScriptCache {
     return loaded.size() + evaluated.entries.size();
   }
 
-  /** What the texts take. */
+  /** Bytes of the cached sources. */
   long bytes() {
     return loadedBytes + evaluated.bytes;
   }
@@ -84,7 +84,7 @@ final class ScriptCache {
     return (long) source.length() + ENTRY_BYTES;
   }
 
-  /** Keeps what was used last up to so many bytes, and the newest whatever its size. */
+  /** An LRU map bounded in bytes. It keeps the newest entry regardless of its size. */
   private static final class Recent<T> {
 
     private record Entry<T>(T value, long bytes) {}

@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** EVAL, EVALSHA and SCRIPT. */
+/** Implements EVAL, EVALSHA and SCRIPT, and registers the function commands. */
 public final class ScriptCommands {
 
   static final String CHUNK = "user_script";
@@ -27,14 +27,13 @@ public final class ScriptCommands {
   private final Runner runner;
   private ScriptCache known = new ScriptCache(this::compile);
 
-  /** Made for the first script: most servers never see one. */
+  /** Created lazily, because most servers never run a script. */
   private @Nullable Lua world;
 
   private ScriptCommands(Runner runner) {
     this.runner = runner;
   }
 
-  /** Scripts and functions. */
   public static void register(Registry registry) {
     Runner runner = new Runner(registry);
     ScriptCommands scripts = new ScriptCommands(runner);
@@ -84,7 +83,7 @@ public final class ScriptCommands {
     try {
       return flags(source).contains(Script.Flag.NO_WRITES);
     } catch (CommandError e) {
-      return false; // It is told when it runs.
+      return false; // The error is reported when the script runs.
     }
   }
 
@@ -181,7 +180,7 @@ public final class ScriptCommands {
     call.reply().ok();
   }
 
-  /** Refuses what is neither SYNC nor ASYNC behind the FLUSH of a container. */
+  /** Validates the SYNC or ASYNC option of SCRIPT FLUSH and FUNCTION FLUSH. */
   static void checkFlush(Call call, String container) {
     boolean known =
         call.args().count() == 2

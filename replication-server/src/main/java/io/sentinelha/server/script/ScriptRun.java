@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a script: what it may do, and the commands that it calls. */
+/** One execution of a script: checks and runs the commands that it calls. */
 final class ScriptRun {
 
   private static final Args ANY_WRITE = Args.of("set", "key", "value");
@@ -30,14 +30,14 @@ final class ScriptRun {
   final Script script;
   final Call call;
 
-  /** Runs the script's commands, so that its SELECT and its protocol are not the caller's. */
+  /** A separate client, so that the script's SELECT and RESP version do not affect the caller. */
   final Client client;
 
   private final Engine engine;
   private final CommandReplies replies = new CommandReplies();
   private final long beganNanos;
 
-  /** Of a transaction around it, for which there was room. */
+  /** Bytes that an enclosing transaction had already queued for propagation. */
   private final long pendingBefore;
 
   private boolean hasWritten;
@@ -64,7 +64,7 @@ final class ScriptRun {
     return TimeUnit.NANOSECONDS.toMillis(engine.clock().nanos() - beganNanos);
   }
 
-  /** Refuses a script as a whole that could not do what its flags announce. */
+  /** Rejects the script up front if the server cannot allow what its flags declare. */
   void admit() {
     Command write = Objects.requireNonNull(engine.commands().named("set"));
     if (!script.has(Flag.ALLOW_STALE)) {
@@ -79,7 +79,7 @@ final class ScriptRun {
     }
   }
 
-  /** Returns the reply as a Lua value; a refusal is a table with {@code err}, like any error. */
+  /** Returns the reply as a Lua value. A rejected command yields a table with {@code err}. */
   Object execute(Args args) {
     Command command = null;
     try {
@@ -129,7 +129,7 @@ final class ScriptRun {
     }
   }
 
-  /** An error in the middle of a script is better than the end of the process. */
+  /** Failing in the middle of a script is better than running out of heap. */
   private void checkHeap(Command command) {
     if (command.has(CommandFlag.DENYOOM)) {
       engine.eviction().requireReserve(0);
@@ -140,7 +140,7 @@ final class ScriptRun {
     }
   }
 
-  /** Once a script has written, it is not stopped half-way by maxmemory or for want of replicas. */
+  /** After its first write, a script is not interrupted by maxmemory or a lack of replicas. */
   private void checkWrite(Command command, Args args) {
     boolean isReadOnly = script.has(Flag.NO_WRITES) || call.command().has(CommandFlag.READONLY);
     if (isReadOnly && (command.has(CommandFlag.WRITE) || command.has(CommandFlag.MAY_REPLICATE))) {

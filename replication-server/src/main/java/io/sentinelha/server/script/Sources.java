@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The text of scripts. As in Lua, each character of a string is one byte. */
+/** Helpers for script source text: SHA-1 and shebang parsing. Each character is one byte. */
 final class Sources {
 
   private Sources() {}
@@ -29,7 +29,7 @@ final class Sources {
     }
   }
 
-  /** The words of a first line that begins with {@code #!}. */
+  /** Splits the {@code #!} line into tokens. */
   static List<String> shebang(String source, String otherwise) {
     byte[] line = source.substring(0, Math.max(0, source.indexOf('\n'))).getBytes(ISO_8859_1);
     byte[][] words = QuotedWords.split(line, 0, line.length);
@@ -39,7 +39,7 @@ final class Sources {
     return Stream.of(words).map(word -> new String(word, ISO_8859_1)).toList();
   }
 
-  /** Lines keep their numbers. */
+  /** Keeps the line break, so that line numbers do not change. */
   static String withoutShebang(String source) {
     return source.startsWith("#!") ? source.substring(source.indexOf('\n')) : source;
   }

@@ -1,4 +1,6 @@
-/** EVAL, FCALL and their families: where Lua meets the data. What is replicated are the effects. */
+/**
+ * EVAL, FCALL and related commands, which run Lua against the dataset and replicate its effects.
+ */
 @NullMarked
 package io.sentinelha.server.script;
 

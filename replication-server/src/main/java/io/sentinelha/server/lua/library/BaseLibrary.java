@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** The global functions, and the other libraries. Nothing here reaches files, processes or Java. */
+/**
+ * Lua's global functions, such as {@code pcall} and {@code pairs}. Also installs the other
+ * libraries. None of them gives access to files, processes or Java.
+ */
 public final class BaseLibrary {
 
   private final Lua lua;
@@ -63,7 +66,7 @@ public final class BaseLibrary {
     define(globals, "pcall", a -> attempt(a.any(1), a.from(2), BaseLibrary::messageOf));
     define(globals, "xpcall", a -> attempt(a.get(1), several(), error -> handle(a.any(2), error)));
     define(globals, "loadstring", this::load);
-    // Java collects; scripts that ask for it go on.
+    // A no-op: the JVM collects garbage.
     define(globals, "collectgarbage", a -> 0.0);
   }
 
@@ -83,7 +86,7 @@ public final class BaseLibrary {
 
   private static Object raise(Object value, int level) {
     if (value instanceof String text) {
-      Heap.reserve(3L * text.length()); // The position is put in front of a copy.
+      Heap.reserve(3L * text.length()); // Prefixing the position copies the message.
     }
     throw new LuaError(value, level);
   }

@@ -2,7 +2,7 @@ package io.sentinelha.server.lua.library;
 
 import io.sentinelha.server.lua.Values;
 
-/** Numbers as bytes of a string, the highest first. */
+/** Converts between Lua numbers and big-endian byte strings, for struct and cmsgpack. */
 final class Binary {
 
   private Binary() {}

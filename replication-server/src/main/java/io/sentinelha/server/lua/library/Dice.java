@@ -4,7 +4,7 @@ import static io.sentinelha.server.lua.Values.several;
 
 import io.sentinelha.server.lua.LuaError;
 
-/** The numbers of {@code math.random}: one sequence for all scripts and libraries of a server. */
+/** Implements {@code math.random}, with one sequence for all scripts and functions of a server. */
 public final class Dice {
 
   /** POSIX's rand48, so that a seed gives the numbers that it gives in Redis. */

@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The arguments of a function that is written in Java, counted from 1. */
+/**
+ * The arguments of a Lua library function written in Java, with type checks. Positions start at 1.
+ */
 public final class Given {
 
   /** The most values that a function returns, as in Lua's C interface. */
@@ -24,7 +26,7 @@ public final class Given {
     this.values = values;
   }
 
-  /** Puts a function into a table. Its body returns one value, or an array of any number. */
+  /** Adds a function to a table. Its body returns one value, or an array for multiple results. */
   public static void define(LuaTable table, String name, Function<Given, Object> body) {
     table.set(name, function(name, body));
   }

@@ -12,7 +12,7 @@ import io.sentinelha.server.lua.Values;
 import java.util.HexFormat;
 import java.util.Iterator;
 
-/** The library {@code cjson}: its settings, and its writer. */
+/** The Lua library {@code cjson}: its settings and its encoder. */
 final class JsonLibrary {
 
   private static final int DEEPEST = 5_000;
@@ -40,7 +40,7 @@ final class JsonLibrary {
     return json.library;
   }
 
-  /** Defines a function that changes these values and tells them; numbers have these bounds. */
+  /** Defines a function that sets and returns these values. The bounds apply to numbers. */
   private Object[] setting(String name, int least, int most, Object... values) {
     define(
         library,

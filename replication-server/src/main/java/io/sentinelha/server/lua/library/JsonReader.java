@@ -16,9 +16,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads JSON as cjson does: strings stay bytes, whatever their encoding, and errors have its words.
- */
+/** Implements {@code cjson.decode}, with cjson's error messages. Strings are treated as bytes. */
 final class JsonReader {
 
   static final String ESCAPES = "\"\\/bfnrt";
@@ -43,7 +41,7 @@ final class JsonReader {
   private final Matcher number;
   private int at;
 
-  /** The token: where it begins, its kind or what is wrong with it, and the value of a scalar. */
+  /** The current token: its offset, its kind or error text, and its value if it is a scalar. */
   private int start;
 
   private String kind = "";

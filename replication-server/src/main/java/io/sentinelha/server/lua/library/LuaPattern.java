@@ -14,14 +14,14 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a pattern of Lua in a text, one match after the other, by backtracking. */
+/** A backtracking matcher for Lua patterns, which finds successive matches in one string. */
 final class LuaPattern {
 
   private static final int MOST_CAPTURES = 32;
   private static final int MOST_ITEMS = 5_000;
   private static final int POSITION = -1;
 
-  /** What a percent sign and each byte stand for. */
+  /** The character class of {@code %x} for each byte x. */
   private static final List<BitSet> CLASSES =
       IntStream.range(0, 256)
           .mapToObj(
@@ -31,7 +31,7 @@ final class LuaPattern {
                       .collect(BitSet::new, BitSet::set, BitSet::or))
           .toList();
 
-  /** The rest of a pattern: where its match from here on ends, or -1. */
+  /** Matches the rest of a pattern at an offset; returns the end of the match, or -1. */
   private interface Rest {
     int match(int at);
   }
@@ -123,7 +123,7 @@ final class LuaPattern {
     }
   }
 
-  /** As in Lua, a mistake counts only when matching gets to it. */
+  /** As in Lua, a malformed item raises an error only when matching reaches it. */
   private Rest rest() {
     require(++items < MOST_ITEMS, "pattern too complex");
     try {

@@ -11,7 +11,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 
-/** The libraries {@code math} and {@code bit}. */
+/** The Lua libraries {@code math} and {@code bit}. */
 final class MathLibrary {
 
   private MathLibrary() {}
@@ -119,7 +119,7 @@ final class MathLibrary {
     return bit;
   }
 
-  /** Rounded, modulo 2^32: the sum has the whole part in its lowest bits. */
+  /** Rounds modulo 2^32: adding the constant moves the integer part into the lowest bits. */
   private static int bits(double number) {
     return (int) Double.doubleToRawLongBits(number + 0x1.8p52);
   }

@@ -10,7 +10,7 @@ import java.util.Iterator;
 import java.util.stream.IntStream;
 
 /**
- * The library {@code cmsgpack}, and its writer. The codes are those of msgpack.org's specification.
+ * The Lua library {@code cmsgpack} and its encoder. Type codes follow the msgpack specification.
  */
 final class MessagePack {
 
@@ -93,7 +93,7 @@ final class MessagePack {
     }
   }
 
-  /** In the shortest form that fits; each next code has twice the bytes. */
+  /** Writes the shortest form that fits. Each successive type code doubles the width. */
   private void sized(int code, int bytes, long number) {
     if (bytes == Long.BYTES || (number < 0 ? ~number << 1 : number) >>> (8 * bytes) == 0) {
       code(code);

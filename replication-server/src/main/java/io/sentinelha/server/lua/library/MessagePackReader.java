@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Reads MessagePack; as in Redis, without its binary and extension types. */
+/**
+ * Implements {@code cmsgpack.unpack}. As in Redis, binary and extension types are not supported.
+ */
 final class MessagePackReader {
 
   private static final int DEEPEST = 4_000;
@@ -18,7 +20,7 @@ final class MessagePackReader {
   private final String data;
   private int at;
 
-  /** Items of the arrays around that are still to come; each needs a byte of the input. */
+  /** Elements still expected by the enclosing arrays. Each needs at least one input byte. */
   private int promised;
 
   MessagePackReader(Lua lua, String data) {
@@ -26,7 +28,7 @@ final class MessagePackReader {
     this.data = data;
   }
 
-  /** Where to go on, or -1 at the end, and then the values. */
+  /** Returns the next offset, or -1 at the end, followed by the values. */
   Object[] some(int limit, int offset) {
     if (limit < 0 || offset < 0) {
       throw new LuaError(
@@ -81,7 +83,7 @@ final class MessagePackReader {
     if (depth == DEEPEST) {
       throw new LuaError("stack overflow (MessagePack is nested too deeply)");
     }
-    // Made in its size, so that a nil in an array does not end it.
+    // Presized, so that a nil element does not end the array.
     int items = isMap ? 0 : (int) Math.min(size, Math.max(0, data.length() - at - promised));
     promised += items;
     Heap.reserve((long) Long.BYTES * items);

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One conversion of {@code string.format}, as C's printf does it.
+ * Implements Lua's {@code string.format}. An instance is one printf conversion specification.
  *
  * @param precision -1 if none is given
  */

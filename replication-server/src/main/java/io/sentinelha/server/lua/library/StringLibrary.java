@@ -11,7 +11,7 @@ import io.sentinelha.server.lua.LuaFunction;
 import io.sentinelha.server.lua.LuaTable;
 import io.sentinelha.server.lua.Values;
 
-/** The library {@code string}. Each character of a string is one byte. */
+/** The Lua library {@code string}. Each character of a string represents one byte. */
 final class StringLibrary {
 
   private static final int SHORT_SEARCH = 32;
@@ -107,7 +107,7 @@ final class StringLibrary {
         : match.results();
   }
 
-  /** The runtime's search cannot be interrupted, and takes the product of both lengths at worst. */
+  /** {@link String#indexOf} cannot be interrupted and is quadratic in the worst case. */
   private int indexOf(String text, String wanted, int from) {
     if (wanted.length() <= SHORT_SEARCH) {
       return text.indexOf(wanted, from);

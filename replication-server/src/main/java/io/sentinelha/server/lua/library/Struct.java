@@ -9,7 +9,7 @@ import io.sentinelha.server.lua.Values;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The library {@code struct}: walks through a format, with the sizes of 64-bit Linux. */
+/** The Lua library {@code struct}, which packs binary data with the type sizes of 64-bit Linux. */
 final class Struct {
 
   private static final int LARGEST_INTEGER = 32;
@@ -134,7 +134,7 @@ final class Struct {
     return values.toArray();
   }
 
-  /** Finds the size of a string that the format leaves open. */
+  /** Determines the size of a variable-length string field. */
   private void measure(String data, int at, List<Object> values) {
     if (option == 's') {
       size = data.indexOf('\0', at) + 1 - at;

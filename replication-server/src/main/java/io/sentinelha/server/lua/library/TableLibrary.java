@@ -14,7 +14,7 @@ import java.util.Iterator;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** The library {@code table}. */
+/** The Lua library {@code table}: insert, remove, concat, sort and their older relatives. */
 final class TableLibrary {
 
   private final Lua lua;

@@ -1,4 +1,4 @@
-/** The libraries that scripts find in Redis: those of Lua, and cjson, cmsgpack, bit and struct. */
+/** The libraries available to Redis scripts: Lua's own, cjson, cmsgpack, bit and struct. */
 @NullMarked
 package io.sentinelha.server.lua.library;
 
