@@ -29,12 +29,12 @@ import java.util.List;
 import java.util.Objects;
 import org.slf4j.LoggerFactory;
 
-/** All families of commands. A new one needs a line here, and nothing else outside of its files. */
+/** Lists the command families of the data server. Add a new family here to register it. */
 public final class Families {
 
   private Families() {}
 
-  /** In the order in which they register. */
+  /** In registration order. */
   public static List<CommandFamily> all() {
     return List.of(
         new SelectCommands(),

@@ -1,9 +1,6 @@
 /**
- * The commands, one family per class: {@link io.sentinelha.server.engine.CommandFamily} is what
- * they implement, {@code Families} lists them. What a command is (arity, flags, keys) stands in a
- * table of the family among the resources.
- *
- * <p>Uses {@code engine} and {@code store}; nothing of Netty.
+ * The data server's commands, grouped into {@link io.sentinelha.server.engine.CommandFamily}
+ * classes. Each family's arities, flags and key positions are in a text table among the resources.
  */
 @NullMarked
 package io.sentinelha.server.command;

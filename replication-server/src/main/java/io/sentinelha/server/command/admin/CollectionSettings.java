@@ -4,7 +4,9 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.Forms;
 
-/** The directives about how collections are kept. */
+/**
+ * Registers the directives that limit compact encodings, such as {@code set-max-intset-entries}.
+ */
 public final class CollectionSettings {
   private final LongSetting hashEntries = limit("hash-max-listpack-entries", 512);
   private final LongSetting hashValue =

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** CONFIG: settings while the server runs. */
+/** Implements CONFIG GET, SET, RESETSTAT and REWRITE. */
 final class ConfigCommands {
   private static final Logger log = LoggerFactory.getLogger(ConfigCommands.class);
 
@@ -67,7 +67,7 @@ final class ConfigCommands {
     return setting != null && setting.isShown();
   }
 
-  /** Whether a client may what is allowed to all ({@code yes}), to local ones, or to none. */
+  /** Evaluates a {@code yes}, {@code no} or {@code local} setting for the calling client. */
   static boolean isAllowed(Call call, String whom) {
     return whom.equals("yes") || (whom.equals("local") && isLocal(call.client().transport()));
   }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DEBUG: what only tests need. Other families add to it with {@link Registry#debug}. */
+/** Implements DEBUG. Other families add subcommands with {@link Registry#debug}. */
 final class DebugCommands {
   private static final Logger log = LoggerFactory.getLogger(DebugCommands.class);
 

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The sections of INFO with a line for every command that was run. */
+/** Writes the Commandstats and Latencystats sections of INFO. */
 final class InfoCommands {
 
   private InfoCommands() {}

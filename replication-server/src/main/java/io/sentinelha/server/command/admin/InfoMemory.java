@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /**
- * The section of INFO about memory. What Redis says of its allocator is said of the arenas and the
- * Java heap: allocated is used, active is committed.
+ * Writes the Memory section of INFO. The allocator fields describe the arenas and the Java heap:
+ * "allocated" is used memory and "active" is committed memory.
  */
 final class InfoMemory implements InfoLines {
 

@@ -11,9 +11,9 @@ import io.sentinelha.server.store.Items;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
-/** The sections of INFO about the server, its clients, the processor and the keys. */
+/** Registers the sections of INFO, and writes Server, Clients, CPU, Errorstats and Keyspace. */
 final class InfoSections {
-  /** Items whose time to live is looked at for the average. */
+  /** Keys sampled for {@code avg_ttl}. */
   private static final int SAMPLES = 32;
 
   void register(Registry registry) {
@@ -34,7 +34,9 @@ final class InfoSections {
         .info("Keyspace", keyspace(engine));
   }
 
-  /** A line break would add fields to INFO, and supervisors ignore the other names refused here. */
+  /**
+   * A line break would add fields to INFO, and supervisors ignore the other names rejected here.
+   */
   private static String checkZone(String name) {
     if (name.chars().anyMatch(c -> c <= ' ' || c == ',' || c == 0x7f)) {
       throw new IllegalArgumentException("a zone name must not contain blanks, commas or controls");
@@ -111,7 +113,7 @@ final class InfoSections {
     };
   }
 
-  /** Bytes for people: {@code 1.50M}. */
+  /** Formats bytes as in {@code used_memory_human}: {@code 1.50M}. */
   static String human(long bytes) {
     String units = "BKMGTP";
     double value = bytes;
@@ -163,7 +165,7 @@ final class InfoSections {
     };
   }
 
-  /** Until keys expire, by a few of them. */
+  /** The average TTL of a random sample of keys. */
   private static long averageMillis(Engine engine, Database db) {
     long sum = 0;
     int count = 0;

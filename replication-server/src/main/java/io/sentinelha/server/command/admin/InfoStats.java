@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
 
-/** The section of INFO with counters. */
+/** Writes the Stats section of INFO. */
 final class InfoStats implements InfoLines {
 
-  /** What Redis counts and cannot happen here; tools read it all the same. */
+  /** Redis counters that are always 0 here. Monitoring tools still expect them. */
   private static final List<String> NEVER =
       List.of(
           "total_eviction_exceeded_time",

@@ -18,9 +18,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** LATENCY: what held everybody up, and how long commands took. */
+/** Implements LATENCY: latency spikes by event, and histograms by command. */
 final class LatencyCommands {
-  /** The first step of a histogram in nanoseconds; every next one is twice as large. */
+  /** The first histogram bucket in nanoseconds. Each following bucket doubles it. */
   private static final long FIRST_STEP = 1024;
 
   void register(Registry registry) {

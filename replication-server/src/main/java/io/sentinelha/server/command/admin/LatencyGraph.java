@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws the samples of an event, one column each, with the age of each written downwards. */
+/** Draws the ASCII chart of LATENCY GRAPH: one column per sample, with its age below. */
 final class LatencyGraph {
 
   private static final int ROWS = 4;
   private static final int COLUMNS = 80;
 
-  /** What the top of a column looks like, by how much of its last row it fills. */
+  /** The characters for a column's top row, from least to most filled. */
   private static final String TOPS = "_o#";
 
   private LatencyGraph() {}

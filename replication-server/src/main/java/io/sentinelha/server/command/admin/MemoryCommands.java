@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** MEMORY: what takes how much. */
+/** Implements MEMORY USAGE, STATS, DOCTOR and the other MEMORY subcommands. */
 final class MemoryCommands {
-  /** Of the table, for a key. */
+  /** Bytes of a key's slot in the hash table. */
   private static final int SLOT = 8;
 
-  /** Below this there is nothing to complain of. */
+  /** MEMORY DOCTOR makes no diagnosis below this usage. */
   private static final long LITTLE = 5 << 20;
 
   void register(Registry registry) {

@@ -8,7 +8,9 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
 
-/** Messages on channels: what is published goes to replicas, too. */
+/**
+ * Implements PUBLISH and SPUBLISH, which are replicated, and registers the other Pub/Sub commands.
+ */
 public final class PublishCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {

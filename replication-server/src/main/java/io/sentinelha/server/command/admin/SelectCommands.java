@@ -8,7 +8,7 @@ import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.keyspace.DataSession;
 
-/** Commands about the connection, and those of them that know databases. */
+/** Implements SELECT and RESET, and registers the shared connection commands. */
 public final class SelectCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {

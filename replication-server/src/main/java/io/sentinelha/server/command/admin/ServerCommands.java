@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Commands about the server as a whole. */
+/** Implements INFO, TIME and SHUTDOWN, and registers the other server administration commands. */
 public final class ServerCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {
@@ -32,7 +32,7 @@ public final class ServerCommands implements CommandFamily {
     CommandCommands.register(registry.common());
     new ConfigCommands().register(registry);
     new DebugCommands().register(registry);
-    // Known by name, since rules of users may name them.
+    // Cluster commands are registered because ACL rules may name them.
     Objects.requireNonNull(registry.engine().commands().named("cluster"))
         .subcommands()
         .forEach(sub -> registry.on(sub.fullName(), ServerCommands::noCluster));

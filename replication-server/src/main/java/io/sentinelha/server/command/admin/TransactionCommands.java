@@ -6,7 +6,7 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
 
-/** MULTI, EXEC, DISCARD, WATCH, UNWATCH. */
+/** Implements MULTI, EXEC, DISCARD, WATCH and UNWATCH. */
 public final class TransactionCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {

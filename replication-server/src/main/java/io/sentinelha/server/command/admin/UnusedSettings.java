@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Directives of a usual redis.conf that concern how Redis is built and change nothing here. They
- * are checked, kept and told, so that such a file can be used as it is.
+ * Directives of a typical redis.conf that have no effect on this server. They are validated and
+ * shown by CONFIG GET, so that an existing file works unchanged.
  */
 public final class UnusedSettings {
 
@@ -49,7 +49,7 @@ public final class UnusedSettings {
     for (String variable : VARIABLES) {
       rest = rest.replace('{' + variable + '}', "");
     }
-    // A quote would end in a line of the file that cannot be read any more.
+    // CONFIG REWRITE would turn a quote into a line that cannot be parsed.
     if (rest.chars().anyMatch(c -> c < ' ' || "{}\"'\\".indexOf(c) >= 0)) {
       throw new IllegalArgumentException(
           "template format is invalid or contains unknown variables");
@@ -57,7 +57,7 @@ public final class UnusedSettings {
     return text;
   }
 
-  /** Redis takes any and goes to the nearest that it can. */
+  /** Like Redis, clamps {@code hz} to the range 1 to 500. */
   private static String frequency(String text) {
     long number;
     try {

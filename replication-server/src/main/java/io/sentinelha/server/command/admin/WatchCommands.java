@@ -9,7 +9,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.observe.SlowLog;
 import java.util.List;
 
-/** Looking at the server while it works: MONITOR, SLOWLOG, LATENCY, MEMORY. */
+/** Implements MONITOR and SLOWLOG, and registers LATENCY and MEMORY. */
 public final class WatchCommands implements CommandFamily {
   private static final int TOLD = 10;
 

@@ -1,4 +1,4 @@
-/** Commands about the server and the connection, and their settings. */
+/** Server administration, connection, transaction and Pub/Sub commands, and their directives. */
 @NullMarked
 package io.sentinelha.server.command.admin;
 

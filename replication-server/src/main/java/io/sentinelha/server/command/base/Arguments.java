@@ -8,7 +8,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 
-/** Arguments that are numbers, read as Redis reads them. */
+/** Parses numeric and keyword arguments of commands, with the same errors as Redis. */
 public final class Arguments {
 
   private static final CommandError NOT_POSITIVE =
@@ -20,12 +20,11 @@ public final class Arguments {
 
   private Arguments() {}
 
-  /** A number that is not negative. */
+  /** Parses a non-negative integer. */
   public static long positive(Args args, int index) {
     return atLeast(0, args, index, NOT_POSITIVE);
   }
 
-  /** A number that is not less than another. */
   public static long atLeast(long least, Args args, int index, CommandError refusal) {
     long value = args.number(index, refusal);
     if (value < least) {
@@ -35,8 +34,8 @@ public final class Arguments {
   }
 
   /**
-   * How long a string may become: {@code proto-max-bulk-len}, where there is such a setting. What a
-   * server has done before may be longer: the setting may have been another one then.
+   * The maximum string length, {@code proto-max-bulk-len}. It does not apply to commands from the
+   * master or the AOF, which may have run under a higher limit.
    */
   public static long longestString(Call call) {
     return !LinkRole.repeats(call.client())
@@ -45,17 +44,16 @@ public final class Arguments {
         : Integer.MAX_VALUE;
   }
 
-  /** A number whose opposite is one, too. */
+  /** Parses an integer that can be negated without overflow. */
   public static long count(Args args, int index) {
     return between(-Long.MAX_VALUE, Long.MAX_VALUE, args, index);
   }
 
-  /** A number of 32 bits. */
   public static int integer(Args args, int index) {
     return (int) between(Integer.MIN_VALUE, Integer.MAX_VALUE, args, index);
   }
 
-  /** Whether an argument is the first of two words; a syntax error if it is neither. */
+  /** Whether an argument is the first of two keywords; a syntax error if it is neither. */
   public static boolean isFirstOf(Args args, int index, String first, String second) {
     boolean isFirst = args.is(index, first);
     if (!isFirst && !args.is(index, second)) {
@@ -64,7 +62,7 @@ public final class Arguments {
     return isFirst;
   }
 
-  /** The constant that an argument names, in any case. */
+  /** The enum constant that an argument names, ignoring case. */
   public static <E extends Enum<E>> E choice(Args args, int index, E[] all, CommandError refusal) {
     for (E each : all) {
       if (args.is(index, each.name())) {
@@ -74,7 +72,7 @@ public final class Arguments {
     throw refusal;
   }
 
-  /** The error for a subcommand of a container such as XINFO whose arguments do not fit. */
+  /** The error for an unknown subcommand, or wrong arguments, of a command such as XINFO. */
   public static CommandError badSubcommand(Args args, String container) {
     return CommandError.latin(
         "ERR unknown subcommand or wrong number of arguments for '"
@@ -93,13 +91,13 @@ public final class Arguments {
     return value;
   }
 
-  /** The seconds that a client wants to wait, in milliseconds. */
+  /** Parses a blocking timeout in seconds; returns milliseconds. */
   public static long timeout(Args args, int index, long now) {
     Slice text = args.slice(index);
     double seconds = Floats.lenient(text.array(), text.start(), text.length());
     if (Double.isInfinite(seconds)) {
       requireNumber(text);
-      throw NEGATIVE_TIMEOUT; // What Redis makes of it when it overflows.
+      throw NEGATIVE_TIMEOUT; // Redis's reply on overflow.
     }
     double millis = Math.ceil(Floats.strict(text, BAD_TIMEOUT) * 1000);
     if (millis < 0 || millis >= Long.MAX_VALUE) {

@@ -9,17 +9,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** HSCAN, SSCAN and ZSCAN, but for what they go through. */
+/** The cursor parsing, matching and reply that HSCAN, SSCAN and ZSCAN share. */
 public final class ElementScan {
 
   private final List<byte[]> told = new ArrayList<>();
   private final Growth growth;
   private final ScanOptions options;
 
-  /** Goes some steps on. */
+  /** Performs one scan step on a collection. */
   @FunctionalInterface
   public interface Walk<V> {
-    /** Returns where to go on. */
+    /** Returns the next cursor. */
     long walk(ElementScan scan, V value, long from, long most);
   }
 

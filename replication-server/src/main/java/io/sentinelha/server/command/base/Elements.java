@@ -8,11 +8,11 @@ import io.sentinelha.server.keyspace.NotificationClass;
 import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.collection.Text;
 
-/** What the commands of all collections do alike. */
+/** Helpers that the hash, list, set and sorted set commands share. */
 public final class Elements {
   private Elements() {}
 
-  /** A value without elements is taken away with its key. */
+  /** Deletes the key of a collection that has become empty. */
   public static void removeIfEmpty(Call call, int key, Value value) {
     if (value.size() == 0) {
       call.remove(key);
@@ -20,7 +20,7 @@ public final class Elements {
     }
   }
 
-  /** HLEN, LLEN and the like. */
+  /** Implements HLEN, LLEN, SCARD, ZCARD and XLEN. */
   public static void replySize(Call call, Class<? extends Value> type) {
     Value value = call.read(1, type);
     call.reply().integer(value == null ? 0 : value.size());
@@ -39,14 +39,14 @@ public final class Elements {
     call.reply().integer(result.size());
   }
 
-  /** A text as a bulk string. */
+  /** Writes an element as a bulk string. */
   public static void tell(Reply reply, Text text) {
     reply.bulk(text.array(), text.start(), text.length());
   }
 
   /**
-   * Whether a difference is found sooner by removing the members of the others from a copy of the
-   * first than by looking for each of its members in all of them.
+   * Whether a set difference is faster by removing the other sets' members from a copy of the first
+   * than by looking up each of its members in all the others.
    */
   public static boolean isCheaperToRemove(long inFirst, int others, long inOthers) {
     return inFirst + inOthers < inFirst * others / 2;

@@ -5,16 +5,12 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.keyspace.Keys;
 
-/** Times of expiry in requests: seconds or milliseconds, from now or since 1970. */
+/** Converts the expiry arguments of commands (seconds or milliseconds, relative or absolute). */
 public final class Expiry {
 
   private Expiry() {}
 
-  /**
-   * Reads a time; refused when it is not positive or too large.
-   *
-   * @return milliseconds since 1970
-   */
+  /** Parses a positive expiry argument; returns Unix milliseconds. */
   public static long positive(Call call, int index, boolean seconds, boolean absolute) {
     Args args = call.args();
     long value = args.number(index);
@@ -24,7 +20,7 @@ public final class Expiry {
     return millis(call, value, seconds, absolute);
   }
 
-  /** Milliseconds since 1970 from a number of a request, which may be negative. */
+  /** Converts an expiry argument, which may be negative, to Unix milliseconds. */
   public static long millis(Call call, long value, boolean seconds, boolean absolute) {
     long millis = value;
     if (seconds) {
@@ -43,8 +39,8 @@ public final class Expiry {
   }
 
   /**
-   * Whether a key with such a time is deleted at once, instead of getting it. Not on a replica,
-   * whose master deletes, nor while a file is loaded, whose next commands count on the key.
+   * Whether setting this expiry time deletes the key at once. Never on a replica, which waits for
+   * the master's DEL, nor during loading, when later commands may depend on the key.
    */
   public static boolean isOver(Call call, long at) {
     Keys keys = call.engine().keys();

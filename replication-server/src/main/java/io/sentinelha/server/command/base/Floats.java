@@ -6,19 +6,15 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import java.util.Locale;
 
-/** Texts as floating-point numbers, as C's {@code strtod} reads them. */
+/** Parses floating-point arguments as C's {@code strtod} does. */
 public final class Floats {
 
-  /** Whole numbers with fewer digits are read without rounding. */
+  /** Integers with at most this many digits convert to a double exactly. */
   private static final int EXACT_DIGITS = 15;
 
   private Floats() {}
 
-  /**
-   * A number without anything around it, which is neither too large nor too close to zero.
-   *
-   * @param refusal thrown when it is anything else
-   */
+  /** Throws {@code refusal} on surrounding whitespace, NaN, overflow or underflow. */
   public static double strict(Slice text, CommandError refusal) {
     byte[] bytes = text.array();
     int start = text.start();
@@ -36,13 +32,13 @@ public final class Floats {
     return value;
   }
 
-  /** As {@link #strict}, but blanks before it are skipped and nothing at all is 0; NaN if bad. */
+  /** Skips leading whitespace and reads an empty string as 0. Returns NaN for invalid input. */
   public static double lenient(byte[] bytes, int from, int length) {
     int start = from;
     int end = from + length;
     for (int i = from; i < end; i++) {
       if (bytes[i] == 0) {
-        end = i; // C's strings end there.
+        end = i; // A C string ends at NUL.
       }
     }
     if (start == end) {
@@ -54,7 +50,7 @@ public final class Floats {
     return start == end ? Double.NaN : parse(bytes, start, end - start);
   }
 
-  /** As {@link #lenient}, but NaN too if it is too large or too close to zero. */
+  /** Like {@link #lenient}, but also returns NaN on overflow or underflow. */
   public static double weight(byte[] text) {
     double value = lenient(text, 0, text.length);
     int start = 0;
@@ -97,7 +93,7 @@ public final class Floats {
     return at + 1 < from + length && bytes[at] == '0' && (bytes[at + 1] | 0x20) == 'x';
   }
 
-  /** NaN if it is no number. */
+  /** Returns NaN for invalid input. */
   private static double parse(byte[] bytes, int from, int length) {
     int at = from;
     int end = from + length;
@@ -148,7 +144,7 @@ public final class Floats {
     return at;
   }
 
-  /** Whether there is nothing, or an exponent and nothing behind it. */
+  /** Whether the rest of the text is empty or a valid exponent. */
   private static boolean isExponent(String text, int from, char letter) {
     if (from == text.length()) {
       return true;

@@ -4,15 +4,15 @@ import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 
 /**
- * Refuses a command whose result outgrows the heap, while it is made and before anything has
- * changed. What a master or a file has done already is never refused.
+ * Tracks the size of a result while a command builds it, and fails the command with OOM before the
+ * heap fills up or any data changes. Commands from the master or the AOF are exempt.
  */
 public final class Growth {
 
-  /** Less than this is taken without asking. */
+  /** The heap is checked once per this many bytes. */
   private static final long STEP_BYTES = 1 << 20;
 
-  /** An array or a record on the heap, and its place in a list that doubles. */
+  /** The overhead of one object and its slot in a growing list. */
   private static final int OBJECT_BYTES = 64;
 
   private final Call call;
@@ -23,17 +23,17 @@ public final class Growth {
     this.call = call;
   }
 
-  /** For what is made in one piece. */
+  /** Checks a single allocation. */
   public static void require(Call call, long bytes) {
     new Growth(call).reached(bytes);
   }
 
-  /** One more object with so many bytes in it is kept until the command ends. */
+  /** Accounts for one more object that is retained until the command ends. */
   public void keeps(long content) {
     reached(bytes + OBJECT_BYTES + content);
   }
 
-  /** The result is so large now; as much again must be free, for its reply or its next table. */
+  /** Sets the result's size. As much again must be free, for the reply or a larger table. */
   public void reached(long total) {
     bytes = total;
     if (total > asksAt && !LinkRole.repeats(call.client())) {

@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keys of a request that stand behind their number, with what LMPOP and its like have behind them:
- * a word, and perhaps COUNT and a number.
+ * The {@code numkeys key ...} arguments of LMPOP, ZMPOP and their blocking forms.
  *
- * @param first the first key's argument
- * @param behind the argument behind the last key
+ * @param first the index of the first key
+ * @param behind the index after the last key
  */
 public record KeyList(int first, int behind) {
 
@@ -23,7 +22,7 @@ public record KeyList(int first, int behind) {
   private static final CommandError NO_COUNT =
       CommandError.of("ERR count should be greater than 0");
 
-  /** Keys whose number an argument tells; at least one argument must stand behind them. */
+  /** Reads the key count from the argument at this index. */
   public static KeyList counted(Args args, int number) {
     long count = Arguments.atLeast(1, args, number, NO_KEYS);
     if (count > args.count()) {
@@ -32,7 +31,7 @@ public record KeyList(int first, int behind) {
     return new KeyList(number + 1, number + 1 + (int) count);
   }
 
-  /** The argument behind the keys, which must be there. */
+  /** Returns the index after the keys; a syntax error if no argument follows them. */
   public int requireBehind(Args args) {
     if (behind >= args.count()) {
       throw CommandError.SYNTAX;
@@ -40,7 +39,7 @@ public record KeyList(int first, int behind) {
     return behind;
   }
 
-  /** What COUNT says, one argument further on; 1 if it is not there. */
+  /** Parses the COUNT option after the direction argument; 1 by default. */
   public long count(Args args) {
     long count = 1;
     boolean told = false;
@@ -58,7 +57,6 @@ public record KeyList(int first, int behind) {
     return between(args, first, behind);
   }
 
-  /** Some arguments as keys. */
   public static List<Bytes> between(Args args, int from, int to) {
     List<Bytes> keys = new ArrayList<>();
     for (int i = from; i < to; i++) {
@@ -67,7 +65,7 @@ public record KeyList(int first, int behind) {
     return keys;
   }
 
-  /** Makes the client wait for one of some keys, or tells it that there is none. */
+  /** Blocks the client on these keys, or replies nil where blocking is not allowed. */
   public static void block(Call call, List<Bytes> keys, ValueType type, long millis) {
     if (call.mayWait()) {
       call.block(keys, type, false, millis, Reply::nilArray);

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A number with the 64-bit mantissa that C's {@code long double} has on x86, because Redis adds in
- * it and clients see the digits.
+ * Emulates the 64-bit mantissa of C's {@code long double} on x86, so that INCRBYFLOAT returns the
+ * same digits as Redis.
  */
 public final class LongDouble {
 
@@ -62,7 +62,7 @@ public final class LongDouble {
     return new LongDouble(rounded(exact), true);
   }
 
-  /** The number that a double is; it must be finite. */
+  /** Converts a finite double. */
   public static LongDouble of(double value) {
     return value == 0 ? ZERO : new LongDouble(new BigDecimal(value), true);
   }
@@ -94,7 +94,7 @@ public final class LongDouble {
     return finite;
   }
 
-  /** Without an exponent: 17 digits behind the point, zeros at the end left out. */
+  /** Formats with up to 17 decimals, without an exponent or trailing zeros. */
   public String text() {
     BigDecimal fixed = value.setScale(17, RoundingMode.HALF_EVEN);
     return fixed.signum() == 0 ? "0" : fixed.stripTrailingZeros().toPlainString();

@@ -9,8 +9,8 @@ import io.sentinelha.server.store.Value;
 import io.sentinelha.server.store.ValueType;
 
 /**
- * Pops from the first of several keys that has elements: BLPOP, LMPOP and BLMPOP for lists, and
- * their counterparts for sorted sets.
+ * Pops from the first non-empty of several keys: BLPOP, LMPOP, BLMPOP and their sorted set
+ * counterparts.
  *
  * @param width values in the reply for one element
  * @param low the head of a list, or the lowest score
@@ -19,10 +19,10 @@ import io.sentinelha.server.store.ValueType;
 public record MultiKeyPops<V extends Value>(
     Class<V> kind, ValueType type, int width, End low, End high, Taker<V> taker) {
   /**
-   * One end of a value.
+   * One end of a collection.
    *
-   * @param word names it in a request
-   * @param command pops from it on replicas and in the AOF
+   * @param word its keyword in a request
+   * @param command the pop command that is propagated to replicas and the AOF
    */
   public record End(String word, String command) {}
 
@@ -62,7 +62,7 @@ public record MultiKeyPops<V extends Value>(
   public void popSeveralOrBlock(Call call) {
     Args args = call.args();
     KeyList keys = KeyList.counted(args, 2);
-    isHigh(args, keys); // Of several mistakes Redis names the timeout last.
+    isHigh(args, keys); // Redis reports an invalid timeout after any other error.
     keys.count(args);
     long millis = Arguments.timeout(args, 1, call.now());
     if (!tryPop(call, keys)) {

@@ -4,7 +4,9 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import java.util.random.RandomGenerator;
 
-/** Chooses some of a row of elements while it is gone through, each as likely as another. */
+/**
+ * Selects a uniform random sample of elements in one pass, for SRANDMEMBER and similar commands.
+ */
 public final class Picks {
 
   private static final CommandError OUT_OF_RANGE = CommandError.of("ERR value is out of range");
@@ -23,17 +25,16 @@ public final class Picks {
     this.wanted = this.count;
   }
 
-  /** Whether so few are wanted that trying is quicker than going through all. */
+  /** Whether the sample is so small that random probing is faster than a full pass. */
   public static boolean isFew(long size, long count) {
     return size > 64 && count < size / 4;
   }
 
-  /** How many are chosen. */
   public long count() {
     return count;
   }
 
-  /** Whether the next element is one of them. */
+  /** Whether the next element belongs to the sample. */
   public boolean takesNext() {
     boolean takes = random.nextLong(left--) < wanted;
     if (takes) {
@@ -43,10 +44,8 @@ public final class Picks {
   }
 
   /**
-   * Refuses to pick with repetition more often than {@value #MOST_REPEATS} times: a number in a
-   * request must neither keep everybody waiting nor fill the memory.
-   *
-   * @param count negative for picks with repetition
+   * Limits a negative count (repetition allowed) to {@value #MOST_REPEATS} elements, so that one
+   * request cannot stall the server or fill its memory.
    */
   public static void requireFewEnough(long count) {
     if (count < -MOST_REPEATS) {
@@ -54,7 +53,7 @@ public final class Picks {
     }
   }
 
-  /** Whether the argument behind the count is this word; refused if it is anything else. */
+  /** Whether this keyword follows the count; a syntax error if anything else does. */
   public static boolean withOption(Args args, String word, long count) {
     if (args.count() == 3) {
       return false;

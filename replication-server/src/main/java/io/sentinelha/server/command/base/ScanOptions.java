@@ -6,13 +6,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Glob;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The options of SCAN and its relatives.
- *
- * @param glob null for everything
- * @param count how much work one call shall do
- * @param type null for every type
- */
+/** The MATCH, COUNT and TYPE options of the SCAN commands. Null means that there is no filter. */
 public record ScanOptions(@Nullable Glob glob, long count, @Nullable String type) {
   private static final CommandError INVALID_CURSOR = CommandError.of("ERR invalid cursor");
 
@@ -39,7 +33,7 @@ public record ScanOptions(@Nullable Glob glob, long count, @Nullable String type
     return new ScanOptions(glob, count, type);
   }
 
-  /** A cursor as it was told, read as C's strtoul reads it; refused if it is no number. */
+  /** Parses a cursor as C's {@code strtoul} does. */
   public static long cursor(Args args, int index) {
     String text = args.slice(index).toString();
     try {

@@ -1,4 +1,4 @@
-/** Arguments and replies that several families of commands share. */
+/** Argument parsing and reply helpers that several command families share. */
 @NullMarked
 package io.sentinelha.server.command.base;
 

@@ -4,18 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A circle or a box on the globe, and the squares of the grid that cover it.
+ * The circle or box of a geo search, and the geohash cells that cover it.
  *
- * @param longitude of the middle
- * @param width of a box, or the radius of a circle, in metres
- * @param height of a box; negative for a circle
+ * @param width the width of a box or the radius of a circle, in metres
+ * @param height the height of a box; negative for a circle
  */
 record GeoArea(double longitude, double latitude, double width, double height) {
 
-  /** Half of the length of the equator in the projection that the grid has. */
+  /** Half the length of the equator in the Mercator projection. */
   private static final double MERCATOR_MAX = 20037726.37;
 
-  /** Beyond these latitudes squares are that much narrower. */
+  /** Beyond each of these latitudes, cells are so narrow that a coarser grid is needed. */
   private static final double FAR = 66;
 
   private static final double FARTHEST = 80;
@@ -24,7 +23,7 @@ record GeoArea(double longitude, double latitude, double width, double height) {
     return height < 0;
   }
 
-  /** How far a place is from the middle; NaN if it is not inside. */
+  /** The distance of a point from the centre; NaN if it is outside the area. */
   double distance(double x, double y) {
     if (isCircle()) {
       double distance = GeoGrid.distance(longitude, latitude, x, y);
@@ -37,7 +36,7 @@ record GeoArea(double longitude, double latitude, double width, double height) {
     return GeoGrid.distance(longitude, latitude, x, y);
   }
 
-  /** Where the area ends: least longitude and latitude, greatest longitude and latitude. */
+  /** The bounding box: minimum longitude and latitude, then maximum longitude and latitude. */
   private double[] bounds() {
     double up = isCircle() ? width : height / 2;
     double aside = isCircle() ? width : width / 2;
@@ -51,10 +50,7 @@ record GeoArea(double longitude, double latitude, double width, double height) {
     };
   }
 
-  /**
-   * Ranges of scores that cover the area, in the order in which they are searched: least score and
-   * the one behind the greatest.
-   */
+  /** The half-open score ranges that cover the area, in search order. */
   List<long[]> ranges() {
     double[] bounds = bounds();
     double radius =
@@ -92,7 +88,7 @@ record GeoArea(double longitude, double latitude, double width, double height) {
     return ranges;
   }
 
-  /** How fine the grid may be so that nine squares cover it. */
+  /** The finest precision at which nine cells cover the area. */
   private int steps(double radius) {
     if (radius == 0) {
       return GeoGrid.STEPS;

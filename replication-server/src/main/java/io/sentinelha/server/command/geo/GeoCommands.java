@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Places as members of sorted sets. Searching is in {@link GeoSearch}. */
+/** Implements GEOADD, GEODIST, GEOHASH and GEOPOS on sorted sets whose scores are geohashes. */
 public final class GeoCommands implements CommandFamily {
   private static final byte[] ZADD = "zadd".getBytes(ISO_8859_1);
 
@@ -34,8 +34,6 @@ public final class GeoCommands implements CommandFamily {
         .on("geopos", GeoCommands::position);
     GeoSearch.register(registry);
   }
-
-  // --- Shared ---
 
   /** Longitude and latitude from two arguments. */
   static double[] place(Args args, int at) {
@@ -56,7 +54,7 @@ public final class GeoCommands implements CommandFamily {
     return Double.doubleToRawLongBits(value) < 0 ? "-" + digits : digits;
   }
 
-  /** Metres of a unit. */
+  /** Parses a distance unit; returns its length in metres. */
   static double unit(Args args, int at) {
     if (args.is(at, "m")) {
       return 1;
@@ -70,7 +68,7 @@ public final class GeoCommands implements CommandFamily {
     throw CommandError.of("ERR unsupported unit provided. please use M, KM, FT, MI");
   }
 
-  /** A distance with four digits behind the point. */
+  /** Writes a distance with four decimals. */
   static void distance(Reply reply, double value) {
     long scaled = (long) Math.rint(value * 10_000);
     String digits = String.format(Locale.ROOT, "%05d", scaled);
@@ -89,8 +87,6 @@ public final class GeoCommands implements CommandFamily {
       }
     }
   }
-
-  // --- GEOADD ---
 
   private static void add(Call call) {
     Args args = call.args();
@@ -153,8 +149,6 @@ public final class GeoCommands implements CommandFamily {
     }
     call.reply().integer(countChanged ? added + updated : added);
   }
-
-  // --- Looking places up ---
 
   private static double score(@Nullable ZsetValue set, Slice member) {
     return set == null ? Double.NaN : set.score(member);

@@ -1,8 +1,8 @@
 package io.sentinelha.server.command.geo;
 
 /**
- * Places as numbers: bits of latitude and longitude by turns, so that places that share their first
- * bits lie in the same square of a grid. Scores of geo sets have 26 bits of each.
+ * Geohash encoding and distances. A geohash interleaves latitude and longitude bits, so that points
+ * with a common prefix lie in the same grid cell. Scores use 26 bits of each.
  */
 final class GeoGrid {
 
@@ -25,7 +25,7 @@ final class GeoGrid {
     return Math.abs(longitude) <= MOST_LONGITUDE && Math.abs(latitude) <= MOST_LATITUDE;
   }
 
-  /** The square of a place, in a grid of {@code 2^steps} squares in each direction. */
+  /** The cell of a point, in a grid of {@code 2^steps} cells in each direction. */
   static long encode(double longitude, double latitude, int steps) {
     return encode(longitude, latitude, MOST_LATITUDE, steps);
   }
@@ -55,7 +55,7 @@ final class GeoGrid {
     return (x | (x >>> 16)) & 0xffffffffL;
   }
 
-  /** Where a square ends: least longitude and latitude, greatest longitude and latitude. */
+  /** A cell's bounds: minimum longitude and latitude, then maximum longitude and latitude. */
   static double[] square(long bits, int steps) {
     double size = 1L << steps;
     long y = squeeze(bits);
@@ -70,7 +70,7 @@ final class GeoGrid {
     };
   }
 
-  /** Longitude and latitude of the place that a score stands for. */
+  /** Decodes a score to longitude and latitude. */
   static double[] place(double score) {
     double[] square = square(unsigned(score), STEPS);
     return new double[] {
@@ -80,8 +80,8 @@ final class GeoGrid {
   }
 
   /**
-   * A score as 64 bits without sign. Scores that were not made by GEOADD may be anything; what is
-   * too large becomes 0, as where Redis runs mostly (x86-64).
+   * Casts a score to an unsigned long. Scores not written by GEOADD may be too large; they become
+   * 0, as in Redis on x86-64.
    */
   private static long unsigned(double score) {
     if (score < 0x1p63) {
@@ -94,7 +94,7 @@ final class GeoGrid {
     return Math.max(-most, Math.min(most, value));
   }
 
-  /** The square beside one: so many to the east and to the north, around the globe. */
+  /** The adjacent cell in the given direction, wrapping around the globe. */
   static long neighbour(long bits, int steps, int east, int north) {
     int unused = 64 - 2 * steps;
     long x = bits & LONGITUDES;
@@ -108,7 +108,7 @@ final class GeoGrid {
     return x | y;
   }
 
-  /** Counts one up or down, across the bits between that belong to the other direction. */
+  /** Increments or decrements one coordinate, skipping the other's interleaved bits. */
   private static long move(long value, long gaps, int by) {
     return by > 0 ? value + (gaps + 1) : (value | gaps) - (gaps + 1);
   }
@@ -126,7 +126,7 @@ final class GeoGrid {
     return EARTH_RADIUS * Math.abs(radians(other) - radians(one));
   }
 
-  /** Metres between two places on a sphere. */
+  /** The haversine distance in metres. */
   static double distance(double x1, double y1, double x2, double y2) {
     double v = Math.sin((radians(x2) - radians(x1)) / 2);
     if (v == 0) {
@@ -137,7 +137,7 @@ final class GeoGrid {
     return 2.0 * EARTH_RADIUS * Math.asin(Math.sqrt(a));
   }
 
-  /** The usual text for a place: the grid with latitudes up to the poles, five bits a letter. */
+  /** The standard base-32 geohash, whose latitudes reach the poles. */
   static String text(double score) {
     double[] place = place(score);
     long bits = encode(place[0], place[1], 90, STEPS);
@@ -145,6 +145,6 @@ final class GeoGrid {
     for (int i = 1; i < TEXT; i++) {
       text.append(LETTERS.charAt((int) (bits >>> (2 * STEPS - 5 * i)) & 0x1f));
     }
-    return text.append('0').toString(); // Two bits are left, which is no letter.
+    return text.append('0').toString(); // The two remaining bits do not fill a character.
   }
 }

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** GEOSEARCH and its older forms: members in a circle or a box. */
+/** Implements GEOSEARCH, GEOSEARCHSTORE and the GEORADIUS commands. One instance per request. */
 final class GeoSearch {
 
   private enum Form {
@@ -108,13 +108,13 @@ final class GeoSearch {
     }
   }
 
-  // --- The request ---
+  // --- Parsing ---
 
   private boolean isSearch() {
     return form == Form.SEARCH || form == Form.SEARCH_STORE;
   }
 
-  /** Reads what stands at fixed places; returns where the options begin. */
+  /** Parses the positional arguments; returns the index of the first option. */
   private int begin() {
     switch (form) {
       case RADIUS -> {
@@ -172,9 +172,7 @@ final class GeoSearch {
     }
   }
 
-  /**
-   * Reads an option of GEOSEARCH, which may say where to search; returns how many arguments it has.
-   */
+  /** Parses one GEOSEARCH option; returns the number of arguments consumed. */
   private int placeOption(int at) {
     int more = args.count() - at - 1;
     if (args.is(at, "FROMMEMBER") && more >= 1 && !fromPlace) {
@@ -279,7 +277,7 @@ final class GeoSearch {
     return found;
   }
 
-  // --- The answer ---
+  // --- The reply ---
 
   private void reply(List<Found> told) {
     Reply reply = call.reply();

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Sorts the beginning of a list, with the quicksort of Bentley and McIlroy that Redis uses there:
- * which of several equal elements come first, and are returned or stored, follows from its swaps.
+ * Sorts only the first elements of a list. It uses the same quicksort as Redis, because the swaps
+ * decide which of several equally distant members a geo search returns.
  *
  * @see "Bentley, McIlroy: Engineering a Sort Function (1993)"
  */
@@ -25,7 +25,7 @@ final class PartialSort<T> {
     this.last = last;
   }
 
-  /** Puts the first elements of an order, so many of them, in their places. */
+  /** Moves the {@code count} smallest elements to the front, in order. */
   static <T> void first(List<T> list, Comparator<? super T> order, int count) {
     new PartialSort<>(list, order, count - 1).sort(0, list.size());
   }
@@ -50,7 +50,7 @@ final class PartialSort<T> {
       return;
     }
     swap(from, pivot(from, to));
-    // Equal ones gather at both ends until everything has been looked at.
+    // Elements equal to the pivot collect at both ends during partitioning.
     int equalLow = from + 1;
     int low = from + 1;
     int high = to - 1;
@@ -79,7 +79,7 @@ final class PartialSort<T> {
     part(to - (equalHigh - high), to);
   }
 
-  /** Sorts a part if what is wanted reaches into it. */
+  /** Sorts a partition only if it overlaps the requested prefix. */
   private void part(int from, int to) {
     if (to - from > 1 && from <= last) {
       sort(from, to);

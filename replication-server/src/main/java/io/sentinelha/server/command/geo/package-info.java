@@ -1,4 +1,4 @@
-/** Commands on places, which are kept in sorted sets. */
+/** Geospatial commands, which store coordinates in sorted sets. */
 @NullMarked
 package io.sentinelha.server.command.geo;
 

@@ -18,7 +18,7 @@ import io.sentinelha.server.store.collection.HashValue;
 import io.sentinelha.server.store.collection.Text;
 import org.jspecify.annotations.Nullable;
 
-/** Hashes. */
+/** Implements the hash commands: HSET, HGET, HINCRBY and the rest. */
 public final class HashCommands implements CommandFamily {
   private static final byte[] HSET = "HSET".getBytes(ISO_8859_1);
   private static final CommandError NO_INTEGER =

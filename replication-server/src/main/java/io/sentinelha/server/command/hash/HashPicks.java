@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** HRANDFIELD. */
+/** Implements HRANDFIELD. */
 final class HashPicks {
   void pick(Call call) {
     Args args = call.args();

@@ -1,4 +1,4 @@
-/** Commands on hashes. */
+/** The hash commands. */
 @NullMarked
 package io.sentinelha.server.command.hash;
 

@@ -24,11 +24,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * A number for all data that does not depend on the order in which hash tables hand them over: two
- * servers with the same data have the same. Equal to what Redis computes.
+ * Computes the checksum of DEBUG DIGEST as Redis does. Servers with the same dataset get the same
+ * digest, regardless of iteration order.
  *
- * <p>Two operations on a digest: to add something whose order does not count, its SHA-1 is
- * exclusive-ored; where the order counts, the result is hashed once more.
+ * <p>Unordered elements are combined by XOR of their SHA-1. For ordered ones the result is hashed
+ * again.
  */
 final class Digest {
 
@@ -48,7 +48,7 @@ final class Digest {
     }
   }
 
-  /** Of all data. */
+  /** The digest of the whole dataset. */
   byte[] of(Engine engine) {
     byte[] all = new byte[SIZE];
     byte[] one = new byte[SIZE];
@@ -69,7 +69,7 @@ final class Digest {
     return all;
   }
 
-  /** Of a value, without its key. */
+  /** The digest of one value, without its key. */
   byte[] of(Object item) {
     byte[] one = new byte[SIZE];
     add(one, item);

@@ -4,7 +4,7 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import java.util.HexFormat;
 
-/** DEBUG DIGEST and DEBUG DIGEST-VALUE: whether two servers have the same data. */
+/** Implements DEBUG DIGEST and DEBUG DIGEST-VALUE, which compare datasets between servers. */
 final class DigestCommands {
   void register(Registry registry) {
     registry

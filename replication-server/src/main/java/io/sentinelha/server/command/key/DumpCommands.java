@@ -20,19 +20,14 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DUMP and RESTORE: a value as bytes, between servers. */
+/** Implements DUMP and RESTORE, which serialize one value in RDB format. */
 public final class DumpCommands implements CommandFamily {
   private static final Logger log = LoggerFactory.getLogger(DumpCommands.class);
   private static final CommandError NOT_INTACT =
       CommandError.of("ERR DUMP payload version or checksum are wrong");
   private static final CommandError BAD_FORMAT = CommandError.of("ERR Bad data format");
 
-  /**
-   * The words behind the payload.
-   *
-   * @param idle seconds; -1 if it was not told
-   * @param frequency -1 if it was not told
-   */
+  /** The options of RESTORE. {@code idle} (seconds) and {@code frequency} are -1 if not given. */
   private record Options(boolean replace, boolean absolute, long idle, int frequency) {}
 
   @Override
@@ -119,7 +114,7 @@ public final class DumpCommands implements CommandFamily {
     return item;
   }
 
-  /** What would expire at once is not put there; whatever was there before is gone. */
+  /** An already expired value is not stored, but it still deletes the old one. */
   private static void expired(Call call, boolean wasThere) {
     if (wasThere) {
       call.changed(1, GENERIC, "del");
@@ -128,7 +123,7 @@ public final class DumpCommands implements CommandFamily {
     call.reply().ok();
   }
 
-  /** A time that counts from now on becomes one of the day, which is the same everywhere. */
+  /** Propagates a relative TTL as an absolute time, so that it is the same on replicas. */
   private static void propagate(Call call, long expireAt, boolean relative) {
     if (!relative) {
       return;

@@ -12,7 +12,7 @@ import io.sentinelha.server.store.Items;
 import java.util.ArrayList;
 import java.util.List;
 
-/** When keys expire. */
+/** Implements EXPIRE, TTL, PERSIST and their variants. */
 final class ExpiryCommands {
   private static final byte[] DEL = KeyCommands.ascii("DEL");
   private static final byte[] PEXPIREAT = KeyCommands.ascii("PEXPIREAT");

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Deleting, renaming, copying and moving keys. */
+/** Implements the generic key commands, such as DEL, EXISTS, RENAME, COPY, MOVE and FLUSHDB. */
 public final class KeyCommands implements CommandFamily {
   private static final CommandError SAME =
       CommandError.of("ERR source and destination objects are the same");
@@ -172,7 +172,7 @@ public final class KeyCommands implements CommandFamily {
 
   private static void randomKey(Call call) {
     Database db = call.db();
-    // A data set of expired keys that may not be removed must not keep this busy for ever.
+    // Bound the loop in case all keys have expired and this server may not remove them.
     boolean removes = call.engine().keys().mayExpire() && !call.engine().pause().isActive();
     for (int tries = 0; removes || tries < 100; tries++) {
       Object item = db.keys().random(call.engine().random());

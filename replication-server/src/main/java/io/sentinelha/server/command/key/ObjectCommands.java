@@ -12,12 +12,12 @@ import io.sentinelha.server.store.Items;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** OBJECT: how values are kept. */
+/** Implements OBJECT and DEBUG OBJECT, reporting the encodings that Redis would use. */
 final class ObjectCommands {
-  /** A longer text is kept in Redis apart from its header. */
+  /** The longest string that Redis encodes as {@code embstr}. */
   private static final int EMBEDDED = 44;
 
-  /** What Redis tells of numbers that all its keys share. */
+  /** The reference count that Redis reports for its shared integers. */
   private static final int SHARED = Integer.MAX_VALUE;
 
   /** Type, version and checksum around a dumped value. */
@@ -112,7 +112,7 @@ final class ObjectCommands {
     call.reply().integer(frequency);
   }
 
-  /** DEBUG OBJECT, which tools ask for sizes. It sees a key that has expired, too. */
+  /** Tools use DEBUG OBJECT to measure values. It also sees expired keys. */
   private static void describe(Call call) {
     if (call.args().count() != 3) {
       throw CommandError.SYNTAX;

@@ -11,7 +11,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
 import java.util.Arrays;
 
-/** DEBUG POPULATE count [prefix] [size]: many strings at once. Not passed on to any stream. */
+/** Implements DEBUG POPULATE, which creates test keys. They do not reach replicas or the AOF. */
 final class PopulateCommand {
   private static final CommandError NOT_POSITIVE =
       CommandError.of("ERR value is out of range, must be positive");

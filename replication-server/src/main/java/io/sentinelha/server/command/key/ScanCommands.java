@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** KEYS and SCAN. */
+/** Implements KEYS and SCAN. */
 final class ScanCommands {
   void register(Registry registry) {
     registry.on("keys", ScanCommands::keys).on("scan", ScanCommands::scan);
@@ -58,7 +58,7 @@ final class ScanCommands {
           continue;
         }
         if (call.engine().keys().isExpired(item)) {
-          call.engine().keys().find(call.db(), key); // Which removes it.
+          call.engine().keys().find(call.db(), key); // The lookup removes the expired key.
         } else {
           growth.keeps(key.length);
           told.add(key);

@@ -23,14 +23,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** SORT and SORT_RO. */
+/** Implements SORT and SORT_RO. */
 public final class SortCommands implements CommandFamily {
   private static final CommandError NOT_A_NUMBER =
       CommandError.of("ERR One or more scores can't be converted into double");
   private static final byte[] NOTHING = new byte[0];
 
-  /** An element with what it is sorted by. */
-  @SuppressWarnings("ArrayRecordComponent") // Compared by its order alone.
+  /** An element with its sort key. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared with equals.
   private record Sorted(byte[] element, double weight, byte @Nullable [] text) {}
 
   @Override
@@ -51,7 +51,7 @@ public final class SortCommands implements CommandFamily {
     if (!sorts
         && value instanceof SetValue
         && (options.store() > 0 || call.engine().executor().isInScript())) {
-      // What is stored must be the same on replicas, whatever the order of the set there.
+      // A set's iteration order differs between servers, but the stored result must not.
       options = options.alphabetical();
       sorts = true;
     }
@@ -81,7 +81,7 @@ public final class SortCommands implements CommandFamily {
     } else if (value instanceof ZsetValue) {
       ZsetValue zset = call.write(1, ZsetValue.class);
       if (zset != null) {
-        zset.spread(); // Redis does so, and OBJECT ENCODING tells it.
+        zset.spread(); // Redis converts it too, as OBJECT ENCODING shows.
         for (ZsetValue.Cursor cursor = zset.cursor(0, false); cursor.next(); ) {
           elements.add(kept(cursor.member().toArray(), growth));
         }
@@ -131,7 +131,7 @@ public final class SortCommands implements CommandFamily {
     return Comparator.comparing(Sorted::text, Comparator.nullsFirst(order));
   }
 
-  /** As C's strings: what stands behind a zero does not count. */
+  /** Compares like C strings, which end at the first NUL. */
   private static int collate(byte[] one, byte[] other) {
     return Arrays.compareUnsigned(one, 0, stringEnd(one), other, 0, stringEnd(other));
   }

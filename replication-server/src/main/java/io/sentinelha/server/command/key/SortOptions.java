@@ -8,13 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What SORT is told.
+ * The parsed options of SORT.
  *
- * @param by null to sort by the elements themselves
- * @param gets patterns of what is told of every element; empty for the element itself
- * @param store the argument that is the key for the result; 0 if it is told
- * @param offset of the first element that is wanted
- * @param most how many; all if negative
+ * @param by the BY pattern; null to sort by the elements themselves
+ * @param gets the GET patterns; empty to return the elements themselves
+ * @param store the index of the STORE key; 0 if there is none
+ * @param most the LIMIT count; negative for all
  */
 record SortOptions(
     boolean alpha,
@@ -58,17 +57,16 @@ record SortOptions(
     return new SortOptions(alpha, descending, by, gets, store, offset, most);
   }
 
-  /** Whether there is anything to sort: a pattern without an asterisk leaves the order alone. */
+  /** A BY pattern without an asterisk disables sorting. */
   boolean sorts() {
     return by == null || by.toString().indexOf('*') >= 0;
   }
 
-  /** The same, by the texts of the elements. */
   SortOptions alphabetical() {
     return new SortOptions(true, descending, null, gets, store, offset, most);
   }
 
-  /** The elements that are wanted. */
+  /** Applies LIMIT. */
   List<byte[]> slice(List<byte[]> elements) {
     int size = elements.size();
     long from = Math.max(0, offset);

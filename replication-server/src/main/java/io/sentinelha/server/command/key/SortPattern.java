@@ -9,12 +9,14 @@ import io.sentinelha.server.store.collection.Text;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Patterns of SORT that name other keys: {@code weight_*}, {@code object_*->field}. */
+/**
+ * Resolves the BY and GET patterns of SORT, such as {@code weight_*} or {@code object_*->field}.
+ */
 final class SortPattern {
 
   private SortPattern() {}
 
-  /** What a pattern means for an element; null if there is nothing. */
+  /** The value that a pattern refers to for an element; null if it does not exist. */
   static byte @Nullable [] lookUp(Call call, Slice pattern, byte[] element) {
     byte[] text = pattern.toArray();
     if (text.length > 0 && text[0] == '#' && (text.length == 1 || text[1] == 0)) {

@@ -1,4 +1,4 @@
-/** Commands on keys of any type. */
+/** Commands that work on keys of any type. */
 @NullMarked
 package io.sentinelha.server.command.key;
 

@@ -16,7 +16,7 @@ import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.Text;
 
-/** Lists. */
+/** Implements the list commands: LPUSH, LPOP, LRANGE and the rest. */
 public final class ListCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {
@@ -99,7 +99,7 @@ public final class ListCommands implements CommandFamily {
     take(call, 1, list, tail, count);
   }
 
-  /** Takes elements, tells each, and says what happened to the key. */
+  /** Pops elements into the reply and signals the change of the key. */
   private static void take(Call call, int key, ListValue list, boolean tail, long count) {
     Text found = new Text();
     for (long i = 0; i < count; i++) {

@@ -14,7 +14,7 @@ import io.sentinelha.server.store.collection.ListValue;
 import io.sentinelha.server.store.collection.Text;
 import java.util.List;
 
-/** RPOPLPUSH, LMOVE and their blocking forms. */
+/** Implements RPOPLPUSH, LMOVE and their blocking forms. */
 final class ListMoves {
   private static final byte[] RPOPLPUSH = "RPOPLPUSH".getBytes(ISO_8859_1);
   private static final byte[] LMOVE = "LMOVE".getBytes(ISO_8859_1);
@@ -27,7 +27,6 @@ final class ListMoves {
         .on("blmove", this::blmove);
   }
 
-  /** Whether the argument says RIGHT; refused if it says neither. */
   private static boolean isTail(Args args, int index) {
     return Arguments.isFirstOf(args, index, "RIGHT", "LEFT");
   }

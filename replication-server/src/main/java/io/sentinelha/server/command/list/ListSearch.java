@@ -9,7 +9,7 @@ import io.sentinelha.server.store.collection.ListValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** LPOS. */
+/** Implements LPOS, which finds the positions of an element in a list. */
 final class ListSearch {
 
   private static final CommandError RANK_ZERO =

@@ -1,4 +1,4 @@
-/** Commands on lists. */
+/** The list commands. */
 @NullMarked
 package io.sentinelha.server.command.list;
 

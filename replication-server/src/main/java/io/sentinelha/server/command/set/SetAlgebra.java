@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Intersections, unions and differences of sets. */
+/** Implements SINTER, SUNION, SDIFF, their STORE forms and SINTERCARD. */
 final class SetAlgebra {
   private static final CommandError NO_KEYS =
       CommandError.of("ERR numkeys should be greater than 0");
@@ -25,10 +25,10 @@ final class SetAlgebra {
       CommandError.of("ERR Number of keys can't be greater than number of args");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
 
-  /** What is made of several sets; null stands for a set that is not there. */
+  /** An operation on several sets, in which null stands for a missing key. */
   @FunctionalInterface
   private interface Operation {
-    /** Hands over every member of the result once. */
+    /** Emits the members of the result, possibly more than once. */
     void run(List<@Nullable SetValue> sets, Consumer<Text> into);
   }
 

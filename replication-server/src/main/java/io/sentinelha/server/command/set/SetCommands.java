@@ -23,7 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Sets, but for what is done with several of them. */
+/** Implements the set commands, except those in {@link SetAlgebra}. */
 public final class SetCommands implements CommandFamily {
   private static final byte[] SREM = "SREM".getBytes(ISO_8859_1);
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
@@ -184,7 +184,7 @@ public final class SetCommands implements CommandFamily {
     call.changed(1, SET, "spop", count);
   }
 
-  /** Some members, each at most once. */
+  /** Selects distinct random members. */
   private List<byte[]> choose(Call call, SetValue set, long count) {
     List<byte[]> chosen = new ArrayList<>();
     Growth growth = new Growth(call);

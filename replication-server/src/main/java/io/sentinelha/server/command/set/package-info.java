@@ -1,4 +1,4 @@
-/** Commands on sets. */
+/** The set commands. */
 @NullMarked
 package io.sentinelha.server.command.set;
 

@@ -4,8 +4,8 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 
 /**
- * How many nodes Redis' radix tree has for the packed nodes of a stream, which XINFO tells: a node
- * per leaf, per fork, and per run of bytes between them.
+ * Computes {@code radix-tree-nodes} for XINFO STREAM: the number of nodes that Redis's radix tree
+ * would have, with one per leaf, per fork and per run of bytes between them.
  */
 final class RadixNodes {
 
@@ -36,7 +36,7 @@ final class RadixNodes {
     count++; // The leaf.
   }
 
-  /** The last key and the next one part at a depth: what hangs below it there is complete. */
+  /** The previous key and the next diverge at this depth, so the subtree below is complete. */
   private void fork(int at) {
     int below = KEY;
     while (depth > 0 && forks[depth - 1] > at) {
@@ -50,7 +50,7 @@ final class RadixNodes {
     run(at, below);
   }
 
-  /** The run of bytes between a fork and what hangs on one of its branches, if it is not empty. */
+  /** Counts the compressed run of bytes between a fork and its child, if there is one. */
   private void run(int fork, int below) {
     if (below > fork + 1) {
       count++;

@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** XCLAIM and XAUTOCLAIM: pending entries go to another consumer. */
+/** Implements XCLAIM and XAUTOCLAIM, which transfer pending entries to another consumer. */
 final class StreamClaims {
 
   private static final int USUAL_COUNT = 100;
 
-  /** So many entries are looked at for each that may be claimed. */
+  /** XAUTOCLAIM scans at most this many entries per requested entry. */
   private static final int LOOKS_PER_ENTRY = 10;
 
   private static final long MOST_COUNT = Long.MAX_VALUE / 16;
@@ -100,7 +100,7 @@ final class StreamClaims {
       return options;
     }
 
-    /** A time that makes no sense is taken for now: clocks differ. */
+    /** A negative or future time is replaced by now, because clocks differ. */
     long deliveredAt(long now) {
       return deliveredAt < 0 || deliveredAt > now ? now : deliveredAt;
     }
@@ -178,7 +178,7 @@ final class StreamClaims {
     call.changed();
   }
 
-  /** An entry that was deleted leaves the lists. */
+  /** Removes a deleted entry from the pending entries list. */
   private void forget(Pending entry) {
     StreamGroups.propagateClaim(call, key, group, entry);
     group.acknowledge(entry.id());

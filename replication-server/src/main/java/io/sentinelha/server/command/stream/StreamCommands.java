@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adding to streams, reading and shortening them. Groups are in other classes. */
+/** Implements XADD, XTRIM, XRANGE, XDEL and XSETID, and registers the other stream commands. */
 public final class StreamCommands implements CommandFamily {
   private final LongSetting nodeBytes =
       LongSetting.memory("stream-node-max-bytes", 4096, 0, Long.MAX_VALUE);
@@ -100,7 +100,7 @@ public final class StreamCommands implements CommandFamily {
     return limit == 0 || limit > StreamValue.LARGEST_NODE ? StreamValue.LARGEST_NODE : (int) limit;
   }
 
-  /** The id for an entry of now: later than the last, even if the clock went back. */
+  /** Generates an ID greater than the last one, even if the clock went back. */
   private static StreamId nextId(StreamId last, long now) {
     return Long.compareUnsigned(now, last.ms()) > 0 ? new StreamId(now, 0) : last.next();
   }
@@ -131,7 +131,7 @@ public final class StreamCommands implements CommandFamily {
     call.propagate(arguments);
   }
 
-  /** Wakes who waits for entries of the stream of argument 1. */
+  /** Wakes the clients blocked on the stream. */
   private static void ready(Call call) {
     call.engine().keys().ready(call.db(), call.args().bytes(1));
   }

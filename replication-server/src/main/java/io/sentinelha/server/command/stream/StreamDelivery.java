@@ -11,7 +11,9 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
 
-/** Hands entries to a member of a group, writes them into its reply, and tells the streams. */
+/**
+ * Delivers entries for XREADGROUP: writes the reply, records them as pending and propagates that.
+ */
 final class StreamDelivery {
 
   private final Call call;
@@ -32,7 +34,7 @@ final class StreamDelivery {
     this.consumer = consumer;
   }
 
-  /** Entries that nobody got yet. */
+  /** Delivers entries that the group has not read yet. */
   void fresh(long most, boolean noAck) {
     Reply reply = call.reply();
     StreamId from = group.lastId().next();
@@ -63,7 +65,7 @@ final class StreamDelivery {
     group.lastId(id);
   }
 
-  /** Entries that this consumer got before and has not acknowledged, behind an id. */
+  /** Delivers this consumer's pending entries after an ID again. */
   void history(StreamId after, long most) {
     Reply reply = call.reply();
     Consumer member = group.consumer(consumer);

@@ -20,10 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** XGROUP, XACK, and what all commands about groups share. */
+/** Implements XGROUP and XACK, and the helpers that all consumer group commands share. */
 final class StreamGroups {
 
-  /** An XCLAIM in the stream of writes, without the names. */
+  /** Bytes of a propagated XCLAIM, excluding key, group and consumer names. */
   private static final long CLAIM_BYTES = 160;
 
   private static final byte[] XCLAIM = ascii("XCLAIM");
@@ -63,14 +63,14 @@ final class StreamGroups {
         "NOGROUP No such consumer group '" + group + "' for key name '" + key + "'");
   }
 
-  /** Makes a consumer, and says so. */
+  /** Creates a consumer and sends the keyspace notification. */
   static void addConsumer(Call call, int key, ConsumerGroup group, Slice name) {
     group.addConsumer(name, call.now());
     call.notify(key, STREAM, "xgroup-createconsumer");
     call.changed();
   }
 
-  /** Tells the streams who has an entry now. */
+  /** Propagates the owner of a pending entry as XCLAIM. */
   static void propagateClaim(Call call, byte[] key, ConsumerGroup group, Pending entry) {
     call.propagate(
         XCLAIM,
@@ -89,7 +89,7 @@ final class StreamGroups {
         StreamIds.bytes(group.lastId()));
   }
 
-  /** Tells the streams up to where a group was delivered. */
+  /** Propagates a group's last delivered ID as XGROUP SETID. */
   static void propagatePosition(Call call, byte[] key, ConsumerGroup group) {
     call.propagate(
         XGROUP,
@@ -106,8 +106,8 @@ final class StreamGroups {
   }
 
   /**
-   * Which of all entries that the stream ever had one is; {@link ConsumerGroup#UNKNOWN} if entries
-   * were deleted so that nobody can tell.
+   * How many entries the stream had ever received up to an ID; {@link ConsumerGroup#UNKNOWN} if
+   * that cannot be derived.
    */
   static long position(StreamValue stream, StreamId id) {
     if (stream.entriesAdded() == 0) {
@@ -127,7 +127,7 @@ final class StreamGroups {
     return stream.entriesAdded() - stream.size() + (toFirst == 0 ? 1 : 0);
   }
 
-  /** Whether an entry was taken out of the middle, behind or at an id. */
+  /** Whether XDEL has removed an entry at or after this ID. */
   static boolean hasGapFrom(StreamValue stream, StreamId id) {
     StreamId deleted = stream.maxDeletedId();
     return stream.size() > 0
@@ -284,7 +284,7 @@ final class StreamGroups {
     return text.getBytes(ISO_8859_1);
   }
 
-  /** Refuses a command whose claims, as they go to files and replicas, the heap cannot carry. */
+  /** Rejects a command if the heap cannot hold the XCLAIM commands that it would propagate. */
   static void requireRoomForClaims(long count, long bytesOfNames) {
     if (!HeapRoom.OF_PROCESS.carries(count * (CLAIM_BYTES + bytesOfNames))) {
       throw CommandError.TOO_MUCH_AT_ONCE;

@@ -10,7 +10,7 @@ import io.sentinelha.server.store.stream.StreamId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Ids of entries as clients write them. */
+/** Parses stream IDs and range bounds in command arguments. */
 final class StreamIds {
 
   static final CommandError INVALID =
@@ -21,30 +21,30 @@ final class StreamIds {
 
   private StreamIds() {}
 
-  /** Whether only the time is given: {@code ms-*}. */
+  /** Whether the ID has the form {@code ms-*}. */
   static boolean hasOpenNumber(Args args, int index) {
     String text = text(args.slice(index));
     int dash = text.indexOf('-');
     return dash >= 0 && text.substring(dash + 1).equals("*");
   }
 
-  /** The time of an id that {@link #hasOpenNumber}. */
+  /** The milliseconds of an ID of the form {@code ms-*}. */
   static long time(Args args, int index) {
     String text = text(args.slice(index));
     return unsigned(text.substring(0, text.indexOf('-')));
   }
 
-  /** The id of an argument; neither {@code -} nor {@code +}. */
+  /** Parses an ID, rejecting {@code -} and {@code +}. */
   static StreamId strict(Args args, int index) {
     return parse(args.slice(index), 0, true);
   }
 
-  /** As {@link #strict}, but for {@code -} and {@code +}, the least and the greatest one. */
+  /** Parses an ID, accepting {@code -} and {@code +} as the minimum and maximum. */
   static StreamId lenient(Args args, int index) {
     return parse(args.slice(index), 0, false);
   }
 
-  /** The beginning of an interval; behind {@code (} the one after. */
+  /** Parses the start of a range. A leading {@code (} makes it exclusive. */
   static StreamId start(Args args, int index) {
     Slice text = args.slice(index);
     if (!isExclusive(text)) {
@@ -57,7 +57,7 @@ final class StreamIds {
     return id.next();
   }
 
-  /** The end of an interval; behind {@code (} the one before. */
+  /** Parses the end of a range. A leading {@code (} makes it exclusive. */
   static StreamId end(Args args, int index) {
     Slice text = args.slice(index);
     if (!isExclusive(text)) {
@@ -82,7 +82,7 @@ final class StreamIds {
     return new Slice(text.array(), text.start() + 1, text.length() - 1);
   }
 
-  /** As C sees it: what stands behind a zero is not looked at. */
+  /** Like a C string, the text ends at the first NUL. */
   private static String text(Slice slice) {
     if (slice.length() > LONGEST) {
       throw INVALID;
@@ -108,10 +108,7 @@ final class StreamIds {
     return new StreamId(unsigned(text.substring(0, dash)), unsigned(number));
   }
 
-  /**
-   * A 64-bit number without sign. What is no number in its shortest form is read as C's strtoull
-   * reads it: blanks in front, a sign, zeros in front.
-   */
+  /** Parses an unsigned long. Like {@code strtoull}, allows leading blanks, a sign and zeros. */
   private static long unsigned(String text) {
     byte[] bytes = text.getBytes(ISO_8859_1);
     if (Numbers.isNumber(bytes, 0, bytes.length)) {

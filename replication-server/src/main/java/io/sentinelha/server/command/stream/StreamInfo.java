@@ -14,7 +14,7 @@ import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 import java.util.List;
 
-/** XINFO. */
+/** Implements XINFO STREAM, GROUPS and CONSUMERS. */
 final class StreamInfo {
 
   private static final long USUAL_COUNT = 10;
@@ -113,7 +113,7 @@ final class StreamInfo {
     }
   }
 
-  /** How many entries a group has read, and how many it has not; nil if nobody can tell. */
+  /** Writes {@code entries-read} and {@code lag}, each nil if it is unknown. */
   private static void position(Reply reply, StreamValue stream, ConsumerGroup group) {
     reply.bulk("entries-read");
     if (group.entriesRead() == ConsumerGroup.UNKNOWN) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** XPENDING: what a group has not acknowledged. */
+/** Implements XPENDING, which lists the entries that a group has not acknowledged. */
 final class StreamPending {
 
   private StreamPending() {}

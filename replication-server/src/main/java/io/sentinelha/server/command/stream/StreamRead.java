@@ -23,15 +23,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * XREAD and XREADGROUP. A client that waits has its command run again when a key is ready, and is
- * then served from that key alone.
+ * Implements XREAD and XREADGROUP. When a key of a blocked client becomes ready, its command runs
+ * again and reads only that key.
  */
 final class StreamRead {
 
-  /** What a client that has waited gets at most, if it did not say how much it wants. */
+  /** The default COUNT for a client that was blocked. */
   private static final long AFTER_WAIT = 1_000;
 
-  /** So many entries are not counted beforehand. */
+  /** For a COUNT up to this, the memory check does not count the available entries. */
   private static final long FEW = 100;
 
   private static final byte[] STREAMS = "STREAMS".getBytes(ISO_8859_1);
@@ -87,7 +87,7 @@ final class StreamRead {
     }
   }
 
-  // --- The request ---
+  // --- Parsing ---
 
   private void parse() {
     int i = 1;
@@ -158,7 +158,7 @@ final class StreamRead {
     return args.slice(group + 1);
   }
 
-  /** Behind which entry the client wants to read; {@link StreamId#MAX} for new ones of a group. */
+  /** The ID after which to read; {@link StreamId#MAX} stands for {@code >}. */
   private StreamId after(int index) {
     int at = firstKey + streams + index;
     StreamValue stream = call.read(firstKey + index, StreamValue.class);
@@ -186,13 +186,9 @@ final class StreamRead {
     return StreamIds.strict(args, at);
   }
 
-  // --- What there is ---
+  // --- Finding entries ---
 
-  /**
-   * What a stream has for the client.
-   *
-   * @param history whether these are entries that were delivered to it before
-   */
+  /** One stream's part of the reply. {@code history} means the consumer's own pending entries. */
   private record Part(int key, StreamId after, boolean history) {}
 
   private @Nullable Part part(int index, StreamId after, List<Part> before) {
@@ -215,7 +211,7 @@ final class StreamRead {
     return hasNew(key, stream, members, before) ? new Part(key, members.lastId(), false) : null;
   }
 
-  /** Whether a group has not got everything yet, and will not with the parts before either. */
+  /** Whether undelivered entries remain after earlier parts of this reply for the same key. */
   private boolean hasNew(int key, StreamValue stream, ConsumerGroup members, List<Part> before) {
     if (stream.size() == 0 || !stream.lastEntryId().isAfter(members.lastId())) {
       return false;
@@ -231,7 +227,7 @@ final class StreamRead {
     return stream.count(members.lastId().next(), StreamId.MAX, false, taken + 1) > taken;
   }
 
-  /** Notes that the consumer was heard of; one that was not known is added. */
+  /** Updates the consumer's seen time, creating the consumer if needed. */
   private void meet(int key, StreamValue stream) {
     ConsumerGroup members = stream.groupToChange(groupName());
     if (members == null) {
@@ -247,9 +243,9 @@ final class StreamRead {
     }
   }
 
-  // --- The answer ---
+  // --- The reply ---
 
-  /** Before anything is told: each entry that is delivered is noted, and goes to the replicas. */
+  /** Checks memory before replying, because each delivery is recorded and propagated. */
   private void requireRoom(List<Part> parts) {
     long again = 0;
     long fresh = 0;
@@ -317,9 +313,9 @@ final class StreamRead {
     return most == 0 ? Long.MAX_VALUE : most;
   }
 
-  // --- Waiting ---
+  // --- Blocking ---
 
-  /** Waits; ids that depend on the present are replaced by what they mean now. */
+  /** Blocks the client, replacing {@code $} with the current last ID for the retry. */
   private void block(List<StreamId> after) {
     if (!grouped) {
       List<byte[]> words = new ArrayList<>();

@@ -5,12 +5,12 @@ import io.sentinelha.server.store.stream.StreamCursor;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 
-/** Entries as clients get them. */
+/** Writes stream entries and IDs into replies. */
 final class StreamReplies {
 
   private StreamReplies() {}
 
-  /** The entries between two ids, at most so many, as an array. */
+  /** Writes up to {@code most} entries of an ID range as an array. */
   static void range(
       Reply reply,
       StreamValue stream,
@@ -26,7 +26,7 @@ final class StreamReplies {
     }
   }
 
-  /** The entry that a cursor stands on: its id, and names and values. */
+  /** Writes the cursor's current entry: its ID, then its fields and values. */
   static void entry(Reply reply, StreamCursor cursor) {
     reply.array(2);
     id(reply, cursor.id());
@@ -41,7 +41,7 @@ final class StreamReplies {
     reply.bulk(StreamIds.bytes(id));
   }
 
-  /** One entry; false, and nothing written, if it is not there. */
+  /** Writes one entry; returns false and writes nothing if it does not exist. */
   static boolean entry(Reply reply, StreamValue stream, StreamId id) {
     StreamCursor cursor = stream.range(id, id, false);
     if (!cursor.next()) {

@@ -10,7 +10,7 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
 
-/** The options of XADD and XTRIM: how long a stream may be. */
+/** Parses and applies the options of XADD and XTRIM: MAXLEN, MINID, LIMIT and NOMKSTREAM. */
 final class StreamTrim {
 
   private static final byte[] EXACTLY = "=".getBytes(ISO_8859_1);
@@ -32,18 +32,14 @@ final class StreamTrim {
   private boolean limitGiven;
   private boolean mayCreate = true;
 
-  /** The argument that says how much is left. */
+  /** The index of the threshold argument. */
   private int bound;
 
   private int idArgument;
 
   private StreamTrim() {}
 
-  /**
-   * Reads the options.
-   *
-   * @param add whether an id ends them
-   */
+  /** {@code add} is true for XADD, whose options end at the entry ID. */
   static StreamTrim parse(Call call, boolean add, long nodeEntries) {
     StreamTrim trim = new StreamTrim();
     Args args = call.args();
@@ -107,7 +103,7 @@ final class StreamTrim {
       throw CommandError.of("ERR syntax error, XTRIM must be called with a trimming strategy");
     }
     if (LinkRole.repeats(call.client())) {
-      limit = 0; // It says exactly what it has done.
+      limit = 0; // Propagated commands trim exactly.
     } else if (limitGiven && !approximate) {
       throw CommandError.of("ERR syntax error, LIMIT cannot be used without the special ~ option");
     } else if (!limitGiven && approximate) {
@@ -120,12 +116,11 @@ final class StreamTrim {
     return mayCreate;
   }
 
-  /** Where the id of XADD stands. */
   int idArgument() {
     return idArgument;
   }
 
-  /** Takes off what is too much; returns how much that was. */
+  /** Trims the stream; returns the number of entries removed. */
   long apply(StreamValue stream) {
     return switch (strategy) {
       case NONE -> 0;
@@ -134,12 +129,12 @@ final class StreamTrim {
     };
   }
 
-  /** Whether the streams must be told something else than the client said. */
+  /** Approximate trimming is not deterministic, so it is propagated as exact trimming. */
   boolean needsRewriting() {
     return approximate;
   }
 
-  /** Puts what was really done into the arguments. */
+  /** Replaces the approximate threshold with the exact result. */
   void rewrite(byte[][] arguments, StreamValue stream) {
     arguments[bound - 1] = EXACTLY;
     arguments[bound] =

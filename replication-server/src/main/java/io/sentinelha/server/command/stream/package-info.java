@@ -1,4 +1,4 @@
-/** Commands on streams and their consumer groups. */
+/** The stream and consumer group commands. */
 @NullMarked
 package io.sentinelha.server.command.stream;
 

@@ -14,7 +14,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
 import org.jspecify.annotations.Nullable;
 
-/** Strings as arrays of bits; the first bit of a byte is its highest one. */
+/** Implements SETBIT, GETBIT, BITCOUNT, BITPOS and BITOP. Bit 0 is a byte's most significant. */
 public final class BitCommands implements CommandFamily {
   private static final CommandError BAD_OFFSET =
       CommandError.of("ERR bit offset is not an integer or out of range");
@@ -34,9 +34,9 @@ public final class BitCommands implements CommandFamily {
   }
 
   /**
-   * The offset of a bit.
+   * Parses a bit offset.
    *
-   * @param width of the numbers that {@code #n} counts; 0 if that may not be said
+   * @param width the multiplier for the {@code #n} syntax; 0 if that is not allowed
    */
   static long offset(Call call, int at, int width) {
     Args args = call.args();
@@ -75,7 +75,7 @@ public final class BitCommands implements CommandFamily {
     call.reply().integer((before & mask) == 0 ? 0 : 1);
   }
 
-  /** A byte of a string; 0 behind its end. */
+  /** Returns 0 past the end of the string. */
   private static int byteAt(@Nullable Object string, int at) {
     if (string == null || at >= Items.textLength(string)) {
       return 0;
@@ -89,8 +89,6 @@ public final class BitCommands implements CommandFamily {
     int value = byteAt(string, (int) (offset >> 3));
     call.reply().integer((value >> (7 - (offset & 7))) & 1);
   }
-
-  // --- Ranges ---
 
   private static long fromEnd(long index, long length) {
     return Math.max(0, index < 0 ? length + index : index);
@@ -166,11 +164,9 @@ public final class BitCommands implements CommandFamily {
     long from = bits ? start : 8 * start;
     long to = bits ? end : 8 * end + 7;
     long found = Bits.find(Items.text(string), bit == 1, from, to);
-    // Behind the end everything is clear, unless the client said where the end is.
+    // Bits past the end count as clear, unless the client gave an explicit end.
     call.reply().integer(found >= 0 || bit == 1 || endGiven ? found : to + 1);
   }
-
-  // --- BITOP ---
 
   private static void operate(Call call) {
     Args args = call.args();

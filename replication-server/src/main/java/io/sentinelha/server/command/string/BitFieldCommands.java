@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** BITFIELD: numbers of any width at any place of a string. */
+/** Implements BITFIELD and BITFIELD_RO: integers of any width at any bit offset of a string. */
 final class BitFieldCommands {
 
   private static final CommandError BAD_TYPE =
@@ -31,7 +31,6 @@ final class BitFieldCommands {
     INCRBY
   }
 
-  /** What becomes of a number that does not fit. */
   private enum Overflow {
     WRAP,
     SAT,
@@ -41,12 +40,7 @@ final class BitFieldCommands {
   private record Operation(
       Verb verb, boolean signed, int bits, long offset, long value, Overflow overflow) {}
 
-  /**
-   * What a number became.
-   *
-   * @param value it, or what comes as near as {@link Overflow} allows
-   * @param fits whether it is exact
-   */
+  /** A value after overflow handling. {@code fits} is false if it overflowed. */
   private record Result(long value, boolean fits) {}
 
   private BitFieldCommands() {}
@@ -86,7 +80,7 @@ final class BitFieldCommands {
     } else if (old != null && !Items.isRaw(old)) {
       StringChanges.write(call, old, 0, Slice.of(new byte[] {Items.text(old).toArray()[0]}));
     }
-    boolean changed = grown; // Also if every operation fails, or replicas would not have it.
+    boolean changed = grown; // Growth must be propagated even if every operation fails.
     call.reply().array(operations.size());
     for (Operation each : operations) {
       long before = get(call.findString(1), each);
@@ -110,8 +104,6 @@ final class BitFieldCommands {
       call.changed(1, STRING, "setbit");
     }
   }
-
-  // --- The request ---
 
   private static List<Operation> parse(Call call) {
     Args args = call.args();
@@ -165,8 +157,6 @@ final class BitFieldCommands {
     return (int) bits;
   }
 
-  // --- Numbers in strings ---
-
   private static long get(@Nullable Object string, Operation what) {
     long value = 0;
     long length = string == null ? 0 : 8L * Items.textLength(string);
@@ -201,8 +191,6 @@ final class BitFieldCommands {
     }
     StringChanges.write(call, string, first, Slice.of(part));
   }
-
-  // --- Overflow ---
 
   private static Result fit(Operation what, long value, long by) {
     return what.signed() ? fitSigned(what, value, by) : fitUnsigned(what, value, by);

@@ -22,7 +22,7 @@ final class Bits {
 
   private Bits() {}
 
-  /** Bits that are set between two, both included. */
+  /** Counts the set bits in an inclusive range. */
   static long count(Slice text, long first, long last) {
     int from = (int) (first >> 3);
     int to = (int) (last >> 3);
@@ -46,7 +46,7 @@ final class Bits {
     return count;
   }
 
-  /** The first bit of a kind between two, both included; -1 if there is none. */
+  /** The first set or clear bit in an inclusive range; -1 if there is none. */
   static long find(Slice text, boolean set, long first, long last) {
     byte[] array = text.array();
     int start = text.start();
@@ -70,7 +70,7 @@ final class Bits {
     return -1;
   }
 
-  /** Combines texts; shorter ones are taken to end in zeros. */
+  /** Applies a BITOP operation. Shorter strings are padded with zeros. */
   static byte[] combine(Operation operation, Slice[] sources, int length) {
     byte[] result = new byte[length];
     Slice first = sources[0];

@@ -8,13 +8,12 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * An estimate of how many different elements were seen: 16384 registers, which hold the longest run
- * of zeros that the hashes of their elements began with. Kept in a string: {@code HYLL}, a byte
- * that tells the form, three zeros, the last estimate (8 bytes; its highest bit says that it is not
- * valid any more), the registers. Dense: 6 bits each. Sparse: runs of registers that are zero
- * ({@code 00llllll} and {@code 01llllll llllllll}) or have the same value ({@code 1vvvvvll}).
+ * A HyperLogLog with 16384 registers in Redis's string format. Every update produces the same bytes
+ * as in Redis, because the strings are saved and replicated.
  *
- * <p>Strings travel to files and other servers, so every change gives the same bytes as there.
+ * <p>The format is {@code HYLL}, an encoding byte, three zeros, the cached estimate (8 bytes, stale
+ * if the highest bit is set) and the registers. Dense: 6 bits each. Sparse: runs of zeros ({@code
+ * 00llllll} and {@code 01llllll llllllll}) or of one value ({@code 1vvvvvll}).
  *
  * @see "Heule, Nunkesser, Hall: HyperLogLog in practice, 2013; Ertl: arXiv:1702.01284"
  */
@@ -35,7 +34,7 @@ final class HyperLogLog {
   /** Runs of zeros up to this take a byte, longer ones two. */
   private static final int SHORT_ZEROS = 64;
 
-  /** What the sparse form can tell. */
+  /** The largest register value in the sparse encoding. */
   private static final int MOST_VALUE = 32;
 
   private static final int LONGEST_RUN = 4;
@@ -51,7 +50,6 @@ final class HyperLogLog {
     this.length = length;
   }
 
-  /** An empty one. */
   static HyperLogLog empty() {
     byte[] bytes = new byte[HEADER + 8];
     bytes[0] = 'H';
@@ -64,7 +62,7 @@ final class HyperLogLog {
     return new HyperLogLog(bytes, HEADER + 2);
   }
 
-  /** A copy of what stands in a string. */
+  /** Validates and copies a string. */
   static HyperLogLog of(Slice text) {
     check(text);
     return new HyperLogLog(text.toArray(), text.length());
@@ -86,13 +84,13 @@ final class HyperLogLog {
     }
   }
 
-  /** The estimate that stands in a string, read in place; negative if it is not valid any more. */
+  /** Reads the cached estimate without copying; negative if it is stale. */
   static long cachedIn(Slice text) {
     check(text);
     return (long) LONGS.get(text.array(), text.start() + ESTIMATE);
   }
 
-  /** Whether a string is dense and would not change by an element, read in place. */
+  /** Whether the string is dense and adding this element would not change it. Does not copy. */
   static boolean covers(Slice text, byte[] element, int from, int size) {
     check(text);
     long hash = HyperLogLogMath.hash(element, from, size);
@@ -128,19 +126,19 @@ final class HyperLogLog {
     return (int) hash & (REGISTERS - 1);
   }
 
-  /** What an element raises its register to. */
+  /** The register value for a hash: its trailing zeros plus one. */
   private static int zeros(long hash) {
     return Long.numberOfTrailingZeros((hash >>> INDEX_BITS) | (1L << HASH_BITS)) + 1;
   }
 
-  /** Raises a register to a value; returns false if it is not lower. */
+  /** Raises a register to a value; returns false if it was already at least that. */
   boolean raise(int index, int value, long sparseLimit) {
     return isDense() ? raiseDense(index, value) : raiseSparse(index, value, sparseLimit);
   }
 
   // --- The estimate ---
 
-  /** Whether {@link #cached} is right. */
+  /** Whether {@link #cached} is up to date. */
   boolean isCached() {
     return (bytes[ESTIMATE + 7] & STALE) == 0;
   }
@@ -165,7 +163,7 @@ final class HyperLogLog {
 
   // --- Registers ---
 
-  /** Raises registers to what they are here. */
+  /** Sets each of the given registers to the maximum of both. */
   void mergeInto(byte[] registers) {
     if (isDense()) {
       for (int i = 0; i < REGISTERS; i++) {
@@ -220,7 +218,7 @@ final class HyperLogLog {
     return true;
   }
 
-  /** Takes the dense form; returns whether it was sparse. */
+  /** Converts to the dense encoding; returns whether it was sparse. */
   boolean toDense() {
     if (isDense()) {
       return false;
@@ -261,7 +259,7 @@ final class HyperLogLog {
     if (!isLongZeros(at)) {
       return (bytes[at] & 0x3f) + 1;
     }
-    // In a string that other commands have spoiled the second byte can be missing: 0 to Redis.
+    // In a corrupted string the second byte may be missing. Redis reads it as 0.
     int low = at + 1 < length ? bytes[at + 1] & 0xff : 0;
     return (((bytes[at] & 0x3f) << 8) | low) + 1;
   }
@@ -319,7 +317,7 @@ final class HyperLogLog {
     return true;
   }
 
-  /** What stands in the place of a run when one of its registers gets another value. */
+  /** Writes the opcodes that replace a run when one of its registers changes. */
   private int split(byte[] parts, int at, int left, int right, int value) {
     boolean zeros = !isValue(at);
     int size = 0;
@@ -347,7 +345,7 @@ final class HyperLogLog {
     if (at + old <= length) {
       System.arraycopy(bytes, at + old, bytes, at + size, length - at - old);
     }
-    // Where half of the old is missing, so is the end of the new.
+    // If the old opcode was truncated, the new ones are truncated too.
     System.arraycopy(parts, 0, bytes, at, Math.min(size, longer - at));
     length = longer;
   }
@@ -378,14 +376,14 @@ final class HyperLogLog {
     return raiseDense(index, value);
   }
 
-  /** The runs in words: {@code z:} and {@code Z:} zeros, {@code v:} value and run. */
+  /** The reply to PFDEBUG DECODE: {@code z:} and {@code Z:} are zeros, {@code v:} value and run. */
   String describe() {
     StringBuilder text = new StringBuilder();
     for (int at = HEADER; at < length; at += size(at)) {
       text.append(text.isEmpty() ? "" : " ");
       if (isValue(at)) {
         text.append("v:").append(value(at)).append(',').append(run(at));
-      } else if (isLongZeros(at) && at + 1 == length) { // Cut off: there is a zero behind it there.
+      } else if (isLongZeros(at) && at + 1 == length) { // Truncated: Redis reads a zero.
         text.append("Z:").append(((bytes[at] & 0x3f) << 8) + 1);
       } else {
         text.append(isLongZeros(at) ? "Z:" : "z:").append(run(at));

@@ -12,7 +12,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
 import org.jspecify.annotations.Nullable;
 
-/** PFADD, PFCOUNT, PFMERGE and what is for tests. */
+/** Implements PFADD, PFCOUNT, PFMERGE, PFDEBUG and PFSELFTEST. */
 public final class HyperLogLogCommands implements CommandFamily {
   private final LongSetting sparseLimit =
       LongSetting.memory("hll-sparse-max-bytes", 3000, 0, Long.MAX_VALUE);
@@ -33,13 +33,13 @@ public final class HyperLogLogCommands implements CommandFamily {
     return string == null ? null : HyperLogLog.of(Items.text(string));
   }
 
-  /** Puts it under a key that was just looked up, without another expiry. */
+  /** Stores a HyperLogLog under the key that was just looked up, keeping its TTL. */
   private static void store(Call call, int key, @Nullable Object old, HyperLogLog hll) {
     long expireAt = old == null ? Items.NEVER : Items.expireAt(old);
     call.putString(key, old, hll.array(), 0, hll.length(), expireAt, true);
   }
 
-  /** As if it had been changed in place, which OBJECT ENCODING tells. */
+  /** Makes OBJECT ENCODING report {@code raw}, as in Redis. */
   private static void makeRaw(Call call, int key, @Nullable Object old, HyperLogLog hll) {
     if (old != null && !Items.isRaw(old)) {
       store(call, key, call.find(key), hll);
@@ -63,7 +63,7 @@ public final class HyperLogLogCommands implements CommandFamily {
         changed |= hll.add(args.buffer(), args.start(i), args.length(i), sparseLimit.value());
       }
     } catch (CommandError corrupted) {
-      store(call, 1, old, hll); // What was added before stays, though nobody is told of it.
+      store(call, 1, old, hll); // Elements added before the error stay, but are not propagated.
       throw corrupted;
     }
     if (changed) {
@@ -76,7 +76,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     call.reply().integer(changed ? 1 : 0);
   }
 
-  /** The usual case once many elements were seen; it needs no copy. */
+  /** Whether no element changes a register: the common case for large sets, which needs no copy. */
   private static boolean coversAll(Slice text, Args args) {
     int i = 2;
     while (i < args.count()
@@ -115,7 +115,7 @@ public final class HyperLogLogCommands implements CommandFamily {
     if (!hll.isCached()) {
       hll.cache(hll.estimate());
       store(call, 1, call.find(1), hll);
-      // Replicas get it too: the string has changed.
+      // Caching the estimate changed the string, so the command is propagated.
       call.engine().keys().changed(call.db(), args.bytes(1));
       call.changed();
     }

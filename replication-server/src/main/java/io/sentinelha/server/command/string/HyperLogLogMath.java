@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/** The hash that a {@link HyperLogLog} is made with, and the estimate. */
+/** The hash function and the cardinality estimator of {@link HyperLogLog}. */
 final class HyperLogLogMath {
 
   private static final double ALPHA = 0.7213475204444817;
@@ -37,7 +37,7 @@ final class HyperLogLogMath {
     return h ^ (h >>> 47);
   }
 
-  /** How many different elements gave these registers, about. */
+  /** Estimates the cardinality from the registers. */
   static long estimate(byte[] registers) {
     int[] histogram = new int[64];
     for (byte register : registers) {

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/** LCS: the longest common subsequence of two strings, by the usual table of lengths. */
+/** Implements LCS, the longest common subsequence of two strings, by dynamic programming. */
 final class LcsCommand {
-  /** Ranges in both strings that belong together; ends are included. */
+  /** A pair of matching ranges, with inclusive ends. */
   private record Match(int a0, int a1, int b0, int b1) {
     int length() {
       return a1 - a0 + 1;
@@ -87,7 +87,7 @@ final class LcsCommand {
     return options;
   }
 
-  /** Returns the length. Of the table only one row is kept, and a bit per cell for the way back. */
+  /** Returns the LCS length. Keeps one row of the table, and one bit per cell for backtracking. */
   private static int compare(Slice a, Slice b, BitSet goesUp) {
     int width = b.length() + 1;
     int[] row = new int[width];
@@ -106,7 +106,7 @@ final class LcsCommand {
     return row[b.length()];
   }
 
-  /** From the end to the front; the matches come in that order. */
+  /** Backtracks from the end, so the matches are in reverse order. */
   private static List<Match> walk(Slice a, Slice b, BitSet goesUp, byte[] common) {
     List<Match> matches = new ArrayList<>();
     int width = b.length() + 1;

@@ -5,7 +5,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 
-/** The options of SET and GETEX. */
+/** The parsed options of SET and GETEX. */
 final class SetOptions {
 
   boolean onlyNew;
@@ -19,19 +19,16 @@ final class SetOptions {
   /** Index of the time, 0 if there is none. */
   int expire;
 
-  /** Index of a condition of a newer server that was met there; 0 if there is none. */
+  /** The index of a condition such as IFEQ that a newer master already checked; 0 if none. */
   int met;
 
   private SetOptions() {}
 
   /**
-   * Reads the options.
+   * Parses the options of SET, or of GETEX if {@code ofSet} is false.
    *
-   * <p>Conditions about the value (IFEQ of Valkey 8.1, IFNE and others of Redis 8.4) are not for
-   * clients here. A server passes them on when they were met, so then nothing is left to check.
-   *
-   * @param call whose options they are
-   * @param ofSet whether they are those of SET, else those of GETEX
+   * <p>Value conditions (IFEQ of Valkey 8.1, IFNE and others of Redis 8.4) are accepted only from
+   * the master or the AOF. They are propagated only if they held, so they need no check.
    */
   static SetOptions parse(Call call, int from, boolean ofSet) {
     Args args = call.args();

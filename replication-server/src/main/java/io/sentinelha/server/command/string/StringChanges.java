@@ -17,7 +17,7 @@ import io.sentinelha.server.store.LongString;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Counting, appending, and reading and writing parts of strings. */
+/** Implements INCR and its variants, APPEND, SETRANGE and GETRANGE. */
 final class StringChanges {
   private static final CommandError OVERFLOW =
       CommandError.of("ERR increment or decrement would overflow");
@@ -121,7 +121,7 @@ final class StringChanges {
     call.reply().integer(Math.max(length, offset + text.length()));
   }
 
-  /** Writes a part of the string of argument 1, which was just found; what is missing is zeros. */
+  /** Writes into the string of the first key, which was just looked up, padding with zeros. */
   static void write(Call call, @Nullable Object old, int at, Slice text) {
     if (old == null || at + text.length() > Items.textLength(old)) {
       requireHeap(call, at + text.length());
@@ -157,7 +157,7 @@ final class StringChanges {
     }
   }
 
-  /** Refuses to make a string so long if the heap has no room for that. */
+  /** Throws an OOM error if the heap cannot hold a string of this length. */
   static void requireHeap(Call call, long length) {
     Growth.require(call, 2 * length); // It is copied as it grows.
   }

@@ -15,7 +15,7 @@ import io.sentinelha.server.store.Items;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Reading and setting strings. Changing them in place is in {@link StringChanges}. */
+/** Implements GET, SET and their variants, and registers the other string commands. */
 public final class StringCommands implements CommandFamily {
   private static final byte[] SET = ascii("SET");
   private static final byte[] DEL = ascii("DEL");
@@ -89,7 +89,7 @@ public final class StringCommands implements CommandFamily {
     }
   }
 
-  /** Sets the string of an argument under the key of argument 1, which was just looked up. */
+  /** Stores the argument at index {@code text} under the first key, which was just looked up. */
   private static void put(Call call, @Nullable Object old, int text, long expireAt) {
     Args args = call.args();
     call.putString(1, old, args.buffer(), args.start(text), args.length(text), expireAt, false);
@@ -101,7 +101,7 @@ public final class StringCommands implements CommandFamily {
     call.propagate(SET, args.bytes(1), args.bytes(text), PXAT, Numbers.text(expireAt));
   }
 
-  /** And without a condition that was met, which may stand there, too. */
+  /** Propagates SET without its GET option and without an already checked condition. */
   private static void propagateWithoutGet(Call call, int met) {
     Args args = call.args();
     byte[][] rest = new byte[args.count()][];

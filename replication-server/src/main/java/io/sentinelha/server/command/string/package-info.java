@@ -1,4 +1,4 @@
-/** Strings, and what is kept in them: bitmaps and HyperLogLogs. */
+/** The string commands, including bitmaps and HyperLogLogs. */
 @NullMarked
 package io.sentinelha.server.command.string;
 

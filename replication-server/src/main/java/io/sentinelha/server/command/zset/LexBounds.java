@@ -5,7 +5,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** A range of texts; slices of the request, good as long as that. */
+/** A lexicographic range, as in ZRANGEBYLEX. It refers to the request's buffer without copying. */
 record LexBounds(Bound min, Bound max) implements RankBounds {
 
   private static final CommandError INVALID =
@@ -18,7 +18,6 @@ record LexBounds(Bound min, Bound max) implements RankBounds {
     WITHOUT
   }
 
-  /** One end. */
   private record Bound(Kind kind, Slice text) {
 
     static Bound parse(Args args, int index) {

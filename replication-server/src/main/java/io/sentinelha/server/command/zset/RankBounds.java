@@ -2,14 +2,13 @@ package io.sentinelha.server.command.zset;
 
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** A part of a sorted set, as a client describes it. */
+/** A requested range of a sorted set (by rank, score or member) that can be resolved to ranks. */
 @FunctionalInterface
 interface RankBounds {
 
-  /** The ranks that belong to it. */
   RankRange in(ZsetValue zset);
 
-  /** From one rank to another, both counted from the end if negative. */
+  /** An inclusive range of ranks. Negative ranks count from the end. */
   static RankBounds ranks(long start, long stop) {
     return zset -> {
       long size = zset.size();

@@ -1,10 +1,6 @@
 package io.sentinelha.server.command.zset;
 
-/**
- * Ranks from one up to, and without, another.
- *
- * @param to is made {@code from} if it is lower
- */
+/** A half-open range of ranks in a sorted set. It is empty if {@code to} is below {@code from}. */
 record RankRange(long from, long to) {
 
   RankRange {
@@ -15,17 +11,17 @@ record RankRange(long from, long to) {
     return to - from;
   }
 
-  /** As seen from the highest score down. */
+  /** The same range with ranks counted from the highest score. */
   RankRange reversed(long size) {
     return new RankRange(size - to, size - from);
   }
 
   /**
-   * A part of it.
+   * Applies LIMIT.
    *
-   * @param reversed whether it is counted from its end
-   * @param offset nothing is left if negative
-   * @param most everything if negative
+   * @param reversed whether to count from the end
+   * @param offset a negative offset gives an empty range
+   * @param most the count; negative for all
    */
   RankRange limited(boolean reversed, long offset, long most) {
     if (offset < 0 || offset >= count()) {

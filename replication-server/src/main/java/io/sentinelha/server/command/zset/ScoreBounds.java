@@ -5,7 +5,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.command.base.Floats;
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** A range of scores. */
+/** A range of scores with inclusive or exclusive ends, as in ZRANGEBYSCORE. */
 record ScoreBounds(double min, boolean withoutMin, double max, boolean withoutMax)
     implements RankBounds {
 

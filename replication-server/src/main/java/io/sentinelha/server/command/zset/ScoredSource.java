@@ -7,14 +7,14 @@ import io.sentinelha.server.store.collection.Text;
 import io.sentinelha.server.store.collection.ZsetValue;
 import org.jspecify.annotations.Nullable;
 
-/** Members with scores for {@link ZsetAlgebra}: of a sorted set, or of a set, where each has 1. */
+/** A weighted input of ZUNION, ZINTER or ZDIFF: a sorted set, or a set whose scores are all 1. */
 final class ScoredSource {
 
   private final @Nullable ZsetValue zset;
   private final @Nullable SetValue set;
   private double weight = 1;
 
-  /** Takes a member; returns whether there shall be more. */
+  /** Receives a member; returns whether to continue. */
   @FunctionalInterface
   interface Taker {
     boolean accept(Text member, double score);
@@ -25,7 +25,7 @@ final class ScoredSource {
     this.set = set;
   }
 
-  /** What stands behind a key; nothing if null, refused if it is neither. */
+  /** A missing key is an empty input. Any other type raises WRONGTYPE. */
   static ScoredSource of(@Nullable Object item) {
     if (item == null) {
       return new ScoredSource(null, null);
@@ -53,7 +53,7 @@ final class ScoredSource {
     return zset != null ? zset.size() : set != null ? set.size() : 0;
   }
 
-  /** NaN if it is not there. */
+  /** Returns NaN for a missing member. */
   double score(Text member) {
     if (zset != null) {
       return zset.score(member.array(), member.start(), member.length());

@@ -9,7 +9,7 @@ import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** ZADD and ZINCRBY. */
+/** Implements ZADD and ZINCRBY. */
 final class ZsetAdd {
   private static final CommandError XX_AND_NX =
       CommandError.of("ERR XX and NX options at the same time are not compatible");
@@ -22,7 +22,7 @@ final class ZsetAdd {
 
   private static final double[] NONE = {};
 
-  /** What ZADD was told, and what it did. */
+  /** The options and result counters of one ZADD. */
   private static final class Work {
     boolean nx;
     boolean xx;
@@ -34,7 +34,7 @@ final class ZsetAdd {
     int updated;
     double last = Double.NaN;
 
-    /** Reads the options; returns the argument behind them. */
+    /** Parses the options; returns the index of the first score. */
     int options(Args args) {
       int at = 2;
       for (; at < args.count(); at++) {
@@ -72,7 +72,7 @@ final class ZsetAdd {
       }
     }
 
-    /** One member; {@link #last} is its score then, NaN if it was left as it was. */
+    /** Adds or updates one member. Sets {@link #last} to its score, or NaN if it was skipped. */
     void put(ZsetValue zset, double given, byte[] array, int from, int length) {
       double before = zset.score(array, from, length);
       last = Double.NaN;

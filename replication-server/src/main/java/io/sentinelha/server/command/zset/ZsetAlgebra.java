@@ -18,7 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** Intersections, unions and differences of sorted sets and sets. */
+/** Implements ZUNION, ZINTER, ZDIFF, their STORE forms and ZINTERCARD. */
 final class ZsetAlgebra {
   private static final CommandError BAD_WEIGHT = CommandError.of("ERR weight value is not a float");
   private static final CommandError BAD_LIMIT = CommandError.of("ERR LIMIT can't be negative");
@@ -48,7 +48,6 @@ final class ZsetAlgebra {
     return Double.isNaN(score) ? 0 : score;
   }
 
-  /** A request. */
   private static final class Request {
     private final Args args;
     private final Kind kind;
@@ -132,7 +131,7 @@ final class ZsetAlgebra {
 
   private static ZsetValue result(Call call, Request request) {
     ZsetValue result = new ZsetValue(call.engine().forms());
-    result.spread(); // Negative zeros are kept here, which the packed form has not.
+    result.spread(); // Preserves -0, which the packed encoding does not.
     if (request.kind == Kind.DIFF) {
       subtract(request, result);
       return result;

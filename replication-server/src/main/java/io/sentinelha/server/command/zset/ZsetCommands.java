@@ -13,7 +13,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import org.jspecify.annotations.Nullable;
 
-/** Sorted sets: single members. */
+/** Implements ZREM, ZSCORE, ZRANK and ZSCAN, and registers the other sorted set commands. */
 public final class ZsetCommands implements CommandFamily {
   @Override
   public void register(Registry registry) {
@@ -101,7 +101,7 @@ public final class ZsetCommands implements CommandFamily {
                 }));
   }
 
-  /** A score as it is kept: whole numbers of a packed set without an exponent. */
+  /** Formats a score as Redis stores it: in a listpack, integers have no exponent. */
   private static String text(ZsetValue zset, double score) {
     boolean whole =
         zset.encoding().equals("listpack")

@@ -9,7 +9,7 @@ import io.sentinelha.server.store.collection.ZsetValue;
 import java.util.HashSet;
 import java.util.Set;
 
-/** ZRANDMEMBER. */
+/** Implements ZRANDMEMBER. */
 final class ZsetPicks {
   void pick(Call call) {
     Args args = call.args();

@@ -14,7 +14,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.ValueType;
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** Taking the members with the lowest or highest scores away. */
+/** Implements ZPOPMIN, ZPOPMAX, ZMPOP and their blocking forms. */
 final class ZsetPops {
 
   void register(Registry registry) {

@@ -10,7 +10,7 @@ import io.sentinelha.server.store.collection.ZsetValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
+/** Implements ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
 final class ZsetRangeChanges {
   private static final int BATCH_BYTES = 16 << 10;
 
@@ -45,7 +45,7 @@ final class ZsetRangeChanges {
     call.reply().integer(range.count());
   }
 
-  /** At least one. A full server must be able to delete, so not all are copied at once. */
+  /** Copies a small batch of at least one member, so that deleting works when memory is full. */
   private static List<byte[]> someMembers(ZsetValue zset, long from, long most) {
     List<byte[]> members = new ArrayList<>();
     ZsetValue.Cursor cursor = zset.cursor(from, false);

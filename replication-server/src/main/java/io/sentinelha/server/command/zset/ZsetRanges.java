@@ -12,7 +12,7 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.Text;
 import io.sentinelha.server.store.collection.ZsetValue;
 
-/** ZRANGE and its relatives, ZRANGESTORE, ZCOUNT and ZLEXCOUNT. */
+/** Implements ZRANGE and its older forms, ZRANGESTORE, ZCOUNT and ZLEXCOUNT. */
 final class ZsetRanges {
   private static final CommandError NO_LIMIT =
       CommandError.of(
@@ -33,7 +33,6 @@ final class ZsetRanges {
     DOWN
   }
 
-  /** A request. */
   private static final class Request {
     private final Args args;
     private final int source;
@@ -139,7 +138,7 @@ final class ZsetRanges {
     return zset.cursor(none ? 0 : down ? range.to() - 1 : range.from(), down);
   }
 
-  /** A member, perhaps with its score: as a pair in RESP3. */
+  /** Writes a member and optionally its score, as a nested pair in RESP3. */
   static void tell(Reply reply, Text member, double score, boolean withScore) {
     if (withScore && reply.isResp3()) {
       reply.array(2);

@@ -1,4 +1,4 @@
-/** Commands on sorted sets. */
+/** The sorted set commands. */
 @NullMarked
 package io.sentinelha.server.command.zset;
 
