@@ -72,9 +72,11 @@ public final class Families {
               && !acl.asksFor(password.get())) {
             LoggerFactory.getLogger(Families.class)
                 .warn(
-                    "requirepass has no effect, as in Redis: the aclfile or a 'user default' line decides, and {}."
-                        + " Give the user 'default' its password there",
-                    acl.isOpen() ? "lets everybody in" : "does not have that password");
+                    "requirepass has no effect: as in Redis, the aclfile or a 'user default' line takes"
+                        + " precedence, and it {}. Set the password of the user 'default' there",
+                    acl.isOpen()
+                        ? "allows access without a password"
+                        : "does not contain that password");
           }
         });
   }

@@ -110,7 +110,8 @@ public final class Blocking {
       release(client);
       goOn(client);
     } else if (client.reply().errors() != before) {
-      throw new IllegalStateException(wait.command() + " answered and waits on");
+      throw new IllegalStateException(
+          wait.command() + " replied with an error but is still blocked");
     }
   }
 

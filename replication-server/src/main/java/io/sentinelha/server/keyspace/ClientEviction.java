@@ -102,7 +102,7 @@ public final class ClientEviction {
 
   private void evict(Client client) {
     log.warn(
-        "client {} holds {} bytes: cut off by maxmemory-clients",
+        "disconnecting client {}, which uses {} bytes, because clients exceed maxmemory-clients",
         client.transport().remote(),
         counted(client));
     sum -= counted(client);

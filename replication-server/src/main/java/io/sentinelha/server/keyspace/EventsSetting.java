@@ -41,8 +41,8 @@ public final class EventsSetting extends Setting {
     super.setWords(List.of(known));
     if (!known.equals(letters)) {
       log.warn(
-          "notify-keyspace-events {} is taken for '{}': the other classes came after Redis 7.0, and"
-              + " their events are not sent",
+          "notify-keyspace-events {} is treated as '{}': event classes added after Redis 7.0 are"
+              + " not supported",
           letters,
           known);
     }

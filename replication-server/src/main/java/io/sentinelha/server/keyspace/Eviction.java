@@ -30,7 +30,7 @@ public final class Eviction {
       CommandError.of("OOM command not allowed when used memory > 'maxmemory'.");
   private static final CommandError HEAP_FULL =
       CommandError.of(
-          "OOM the data fills the memory that Java may use: delete keys, or restart with a larger -Xmx");
+          "OOM the dataset has reached the JVM's memory limit: delete keys or restart with a larger -Xmx");
 
   /** Commands that a client inside MULTI may run even when memory is full. */
   private static final Set<String> ENDS_TRANSACTION = Set.of("discard", "quit", "reset");

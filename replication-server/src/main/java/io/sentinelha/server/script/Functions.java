@@ -88,7 +88,9 @@ final class Functions {
         members.putAll(library.members);
       } catch (CommandError e) {
         log.warn(
-            "library {} is kept, but cannot be called here: {}", Libraries.name(source), e.text());
+            "function library {} failed to load; it stays in the dataset but cannot be called: {}",
+            Libraries.name(source),
+            e.text());
       }
     }
   }

@@ -190,7 +190,7 @@ final class RedisApi {
   private Object setReplication(Given a) {
     require(
         choice(a) == 0 || choice(a) == REPL_ALL,
-        "Invalid replication flags. This server has REPL_ALL and REPL_NONE.");
+        "Invalid replication flags. This server supports only REPL_ALL and REPL_NONE.");
     run().call.engine().propagator().mute(choice(a) == 0);
     return Values.several();
   }

@@ -111,7 +111,8 @@ final class Runner {
       isSlow = true;
       busy.set(true);
       log.warn(
-          "Slow script detected: {} still runs after {} ms; {} KILL ends it unless it has written",
+          "Slow script detected: {} is still running after {} ms; {} KILL stops it"
+              + " unless it has already written data",
           run.script.name(),
           run.millis(),
           container());

@@ -114,7 +114,7 @@ public final class ScriptCommands {
 
   private Script load(String source) {
     if (!HeapRoom.OF_PROCESS.has(source.length())) {
-      throw CommandError.of("OOM The Java heap has no room for another script: see SCRIPT FLUSH");
+      throw CommandError.of("OOM not enough Java heap to cache another script: run SCRIPT FLUSH");
     }
     return known.load(source);
   }

@@ -25,7 +25,7 @@ final class Sources {
       return HexFormat.of()
           .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(ISO_8859_1)));
     } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java has SHA-1", e);
+      throw new AssertionError("the JVM does not provide SHA-1", e);
     }
   }
 

@@ -16,7 +16,7 @@ final class Handover {
 
   void begin(LongConsumer addresses) {
     if (taker != null) {
-      throw new IllegalStateException("a snapshot is in progress");
+      throw new IllegalStateException("a snapshot is already in progress");
     }
     number++;
     taker = addresses;

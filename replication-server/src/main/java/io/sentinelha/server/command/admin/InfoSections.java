@@ -39,7 +39,8 @@ final class InfoSections {
    */
   private static String checkZone(String name) {
     if (name.chars().anyMatch(c -> c <= ' ' || c == ',' || c == 0x7f)) {
-      throw new IllegalArgumentException("a zone name must not contain blanks, commas or controls");
+      throw new IllegalArgumentException(
+          "a zone name must not contain spaces, commas or control characters");
     }
     return name;
   }

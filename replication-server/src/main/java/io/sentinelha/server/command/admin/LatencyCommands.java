@@ -72,15 +72,14 @@ final class LatencyCommands {
     LatencyMonitor latency = call.engine().observed().latency();
     StringBuilder text = new StringBuilder();
     if (!latency.isOn()) {
-      text.append("Latencies are not watched: set latency-monitor-threshold to the milliseconds")
-          .append(" from which on an event counts, and come back later.\n");
+      text.append("Latency monitoring is disabled. Enable it with")
+          .append(" CONFIG SET latency-monitor-threshold <milliseconds>.\n");
     } else if (latency.events().isEmpty()) {
-      text.append("Nothing has held anybody up for long.\n");
+      text.append("No latency spikes have been recorded.\n");
     } else {
       latency.events().forEach((name, series) -> describe(text, name, series));
-      text.append("\nSLOWLOG GET tells which commands took long. Deleting large values, KEYS, and")
-          .append(" SORT or ranges of large collections hold everybody up; so does a machine that")
-          .append(" swaps or has no processor to spare.\n");
+      text.append("\nRun SLOWLOG GET to find slow commands. Deleting large values, KEYS, SORT and")
+          .append(" large range queries block all clients. So do swapping and a lack of CPU.\n");
     }
     call.reply().verbatim("txt", text.toString());
   }
@@ -91,7 +90,7 @@ final class LatencyCommands {
     text.append(
         String.format(
             Locale.ROOT,
-            "%s: %d samples, %.0f ms on average, the longest ever %d ms.%n",
+            "%s: %d samples, %.0f ms on average, all-time maximum %d ms.%n",
             name,
             samples.size(),
             mean,

@@ -89,24 +89,24 @@ final class MemoryCommands {
     List<String> found = new ArrayList<>();
     if (engine.memory().peak() > used + used / 2) {
       found.add(
-          "The peak was much higher than what is used now. The Java heap gives memory back when"
-              + " the garbage collector finds time for it.");
+          "Peak memory usage was much higher than current usage. The JVM returns memory to the"
+              + " operating system only after garbage collection.");
     }
     long most = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getMax();
     if (engine.eviction().limit() > most / 10 * 9) {
       found.add(
-          "maxmemory is near or above what the Java heap may grow to ("
+          "maxmemory is near or above the maximum Java heap size ("
               + InfoSections.human(most)
-              + "): the heap would be full first. Raise -Xmx, or lower maxmemory.");
+              + "): the heap would fill up first. Raise -Xmx or lower maxmemory.");
     }
     if (engine.memory().clients() > used / 2) {
-      found.add("Most memory is taken by requests and replies of clients.");
+      found.add("Client buffers use most of the memory. Run CLIENT LIST to find the largest.");
     }
     String text;
     if (used < LITTLE) {
-      text = "There is next to nothing in memory, so nothing can be wrong with it.\n";
+      text = "This server uses too little memory for a diagnosis.\n";
     } else if (found.isEmpty()) {
-      text = "Nothing is wrong with memory.\n";
+      text = "No memory problems were found.\n";
     } else {
       text = String.join("\n", found) + "\n";
     }

@@ -44,7 +44,7 @@ final class Digest {
     try {
       sha = MessageDigest.getInstance("SHA-1");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-1", e);
+      throw new IllegalStateException("the JVM does not provide SHA-1", e);
     }
   }
 

@@ -25,7 +25,7 @@ final class StreamDelivery {
   StreamDelivery(Call call, int key, StreamValue stream, Slice groupName, Slice consumer) {
     ConsumerGroup found = stream.groupToChange(groupName);
     if (found == null) {
-      throw new IllegalStateException("a group is gone while it is read");
+      throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
     }
     this.call = call;
     this.key = call.args().bytes(key);

@@ -231,7 +231,7 @@ final class StreamRead {
   private void meet(int key, StreamValue stream) {
     ConsumerGroup members = stream.groupToChange(groupName());
     if (members == null) {
-      throw new IllegalStateException("a group is gone while it is read");
+      throw new IllegalStateException("the consumer group disappeared during XREADGROUP");
     }
     if (members.consumer(consumer()) != null) {
       members.seen(consumer(), call.now());
@@ -291,7 +291,7 @@ final class StreamRead {
       reply.bulk(args.slice(part.key()));
       StreamValue stream = call.write(part.key(), StreamValue.class);
       if (stream == null) {
-        throw new IllegalStateException("a stream is gone while it is read");
+        throw new IllegalStateException("the stream disappeared during the read");
       }
       if (grouped) {
         meet(part.key(), stream);

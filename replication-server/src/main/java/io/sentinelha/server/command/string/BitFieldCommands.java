@@ -176,7 +176,7 @@ final class BitFieldCommands {
   private static void put(Call call, Operation what, long value) {
     Object string = call.findString(1);
     if (string == null) {
-      throw new IllegalStateException("a string is gone while it is changed");
+      throw new IllegalStateException("the string disappeared during the write");
     }
     int first = (int) (what.offset() >> 3);
     int last = (int) ((what.offset() + what.bits() - 1) >> 3);

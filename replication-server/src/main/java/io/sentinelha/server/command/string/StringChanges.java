@@ -146,7 +146,7 @@ final class StringChanges {
     }
     LongString string = call.write(1, LongString.class);
     if (string == null) {
-      throw new IllegalStateException("a string is gone while it is changed");
+      throw new IllegalStateException("the string disappeared during the write");
     }
     string.write(at, text);
   }

@@ -59,7 +59,7 @@ final class ZsetPops {
     for (long i = 0; i < count; i++) {
       ZsetValue.Cursor cursor = zset.cursor(max ? zset.size() - 1 : 0, max);
       if (!cursor.next()) {
-        throw new IllegalStateException("a sorted set with fewer members than it says");
+        throw new IllegalStateException("the sorted set has fewer members than its size");
       }
       byte[] member = cursor.member().toArray();
       if (nested) {

@@ -51,7 +51,7 @@ final class ZsetRangeChanges {
     ZsetValue.Cursor cursor = zset.cursor(from, false);
     for (long bytes = 0; members.size() < most && bytes < BATCH_BYTES; ) {
       if (!cursor.next()) {
-        throw new IllegalStateException("a sorted set with fewer members than it says");
+        throw new IllegalStateException("the sorted set has fewer members than its size");
       }
       members.add(cursor.member().toArray());
       bytes += 1L + cursor.member().length();

@@ -48,7 +48,7 @@ public final class HashValue implements Value {
   public static @Nullable HashValue ofListpack(Forms forms, byte[] encoded) {
     Listpack row = Listpack.decode(encoded);
     if (row.count() % 2 != 0) {
-      throw new IllegalArgumentException("listpack: a name without a value");
+      throw new IllegalArgumentException("listpack: a hash field has no value");
     }
     HashValue hash = new HashValue(forms);
     boolean fits = row.count() / 2 <= forms.hashEntries;
@@ -85,7 +85,7 @@ public final class HashValue implements Value {
 
   private Table table() {
     if (table == null) {
-      throw new IllegalStateException("a hash without form");
+      throw new IllegalStateException("the hash has no encoding");
     }
     return table;
   }

@@ -141,7 +141,7 @@ final class IntSet {
     if ((width != 2 && width != 4 && width != 8)
         || (all.length - HEADER) % width != 0
         || (int) INTS.get(all, 4) != (all.length - HEADER) / width) {
-      throw new IllegalArgumentException("intset: header does not fit");
+      throw new IllegalArgumentException("intset: the header does not match the length");
     }
     int count = (all.length - HEADER) / width;
     IntSet set = new IntSet(Arrays.copyOfRange(all, HEADER, all.length), width, count);

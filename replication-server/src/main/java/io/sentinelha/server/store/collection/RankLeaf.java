@@ -77,7 +77,7 @@ final class RankLeaf extends RankNode {
         return at;
       }
     }
-    throw new IllegalStateException("an item is in the table and not in the ranking");
+    throw new IllegalStateException("a member is in the hash table but not in the rank tree");
   }
 
   @Override

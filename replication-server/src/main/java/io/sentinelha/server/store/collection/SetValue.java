@@ -69,7 +69,7 @@ public final class SetValue implements Value {
 
   private Table table() {
     if (table == null) {
-      throw new IllegalStateException("a set without form");
+      throw new IllegalStateException("the set has no encoding");
     }
     return table;
   }

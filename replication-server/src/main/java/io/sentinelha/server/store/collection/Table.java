@@ -217,7 +217,7 @@ final class Table {
 
   private void doubleDirectory() {
     if (depth == 31) {
-      throw new IllegalStateException("a table of more than " + size + " items");
+      throw new IllegalStateException("the hash table cannot grow beyond " + size + " items");
     }
     Part[] doubled = new Part[2 * directory.length];
     for (int i = 0; i < doubled.length; i++) {

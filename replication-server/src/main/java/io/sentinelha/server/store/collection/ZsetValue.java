@@ -45,7 +45,7 @@ public final class ZsetValue implements Value {
 
   private IndexedZset indexed() {
     if (indexed == null) {
-      throw new IllegalStateException("a sorted set without form");
+      throw new IllegalStateException("the sorted set has no encoding");
     }
     return indexed;
   }
@@ -93,7 +93,7 @@ public final class ZsetValue implements Value {
   /** Sets a member's score, which must not be NaN; returns whether the member is new. */
   public boolean put(double score, byte[] member, int from, int length) {
     if (Double.isNaN(score)) {
-      throw new IllegalArgumentException("a score that is no number");
+      throw new IllegalArgumentException("the score is NaN");
     }
     if (packed == null) {
       return indexed().put(score, member, from, length);
@@ -233,7 +233,7 @@ public final class ZsetValue implements Value {
         return true;
       }
       if (packed == null) {
-        throw new IllegalStateException("the set has changed");
+        throw new IllegalStateException("the sorted set changed during iteration");
       }
       Listpack row = packed.members;
       row.read(at, member);
