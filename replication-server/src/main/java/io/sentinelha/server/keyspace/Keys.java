@@ -122,11 +122,7 @@ public final class Keys {
   }
 
   private @Nullable Object unlessExpired(Database db, @Nullable Object item) {
-    if (item == null) {
-      return null;
-    }
-    long expireAt = Items.expireAt(item);
-    if (expireAt == Items.NEVER || expireAt > server.now() || loading || masterRuns) {
+    if (item == null || !isExpired(item)) {
       return item;
     }
     if (mayExpire && !server.pause().isActive()) {

@@ -6,7 +6,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.Help;
 import io.sentinelha.resp.server.LinkRole;
-import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.keyspace.Libraries;
@@ -172,7 +171,7 @@ final class FunctionCommands {
 
   private static void requireAtMost(Call call, int words) {
     if (call.args().count() > words) {
-      throw Arguments.badSubcommand(call.args(), "FUNCTION");
+      throw Help.wrongSubcommand(call.args(), "FUNCTION");
     }
   }
 }

@@ -2,8 +2,8 @@ package io.sentinelha.server.command.admin;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.command.Help;
 import io.sentinelha.resp.config.TextSetting;
-import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Handler;
 import io.sentinelha.server.engine.Registry;
@@ -48,7 +48,7 @@ final class DebugCommands {
 
   private static void requireArgument(Call call) {
     if (call.args().count() != 3) {
-      throw Arguments.badSubcommand(call.args(), "DEBUG");
+      throw Help.wrongSubcommand(call.args(), "DEBUG");
     }
   }
 

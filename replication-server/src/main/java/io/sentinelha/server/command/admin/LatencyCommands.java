@@ -6,6 +6,7 @@ import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.command.Help;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.stats.Histogram;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.observe.LatencyMonitor;
@@ -52,10 +53,7 @@ final class LatencyCommands {
   }
 
   private static void reset(Call call) {
-    List<String> names = new ArrayList<>();
-    for (int i = 2; i < call.args().count(); i++) {
-      names.add(call.args().text(i));
-    }
+    List<String> names = Arguments.texts(call.args(), 2);
     call.reply().integer(call.engine().observed().latency().reset(names));
   }
 

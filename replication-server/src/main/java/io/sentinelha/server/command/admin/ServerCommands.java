@@ -5,6 +5,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
 import io.sentinelha.resp.command.Help;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.EndStep;
@@ -47,12 +48,7 @@ public final class ServerCommands implements CommandFamily {
   }
 
   private static void info(Call call) {
-    Args args = call.args();
-    List<String> names = new ArrayList<>();
-    for (int i = 1; i < args.count(); i++) {
-      names.add(args.text(i));
-    }
-    call.reply().verbatim("txt", call.engine().info().text(names));
+    call.reply().verbatim("txt", call.engine().info().text(Arguments.texts(call.args(), 1)));
   }
 
   private static void time(Call call) {

@@ -7,6 +7,9 @@ import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Parses numeric and keyword arguments of commands, with the same errors as Redis. */
 public final class Arguments {
@@ -72,14 +75,24 @@ public final class Arguments {
     throw refusal;
   }
 
-  /** The error for an unknown subcommand, or wrong arguments, of a command such as XINFO. */
-  public static CommandError badSubcommand(Args args, String container) {
-    return CommandError.latin(
-        "ERR unknown subcommand or wrong number of arguments for '"
-            + args.printed(1)
-            + "'. Try "
-            + container
-            + " HELP.");
+  /** The error for an argument count that the command table alone cannot reject. */
+  public static CommandError wrongCount(Call call) {
+    return CommandError.of(
+        "ERR wrong number of arguments for '" + call.command().name() + "' command");
+  }
+
+  /** Copies a range of arguments into a modifiable list, to propagate a rewritten command. */
+  public static List<byte[]> copies(Args args, int from, int to) {
+    List<byte[]> copies = new ArrayList<>();
+    for (int i = from; i < to; i++) {
+      copies.add(args.bytes(i));
+    }
+    return copies;
+  }
+
+  /** The arguments from an index on, as text. */
+  public static List<String> texts(Args args, int from) {
+    return IntStream.range(from, args.count()).mapToObj(args::text).toList();
   }
 
   private static long between(long least, long most, Args args, int index) {

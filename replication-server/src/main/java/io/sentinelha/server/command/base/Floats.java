@@ -23,10 +23,7 @@ public final class Floats {
       throw refusal;
     }
     double value = parse(bytes, start, length);
-    boolean infinite = Double.isInfinite(value);
-    if (Double.isNaN(value)
-        || (infinite && !isWordInfinity(bytes, start, length))
-        || (value == 0 && !isZero(bytes, start, length))) {
+    if (Double.isNaN(value) || isOutOfRange(value, bytes, start, length)) {
       throw refusal;
     }
     return value;
@@ -57,12 +54,13 @@ public final class Floats {
     while (start < text.length && isSpace(text[start])) {
       start++;
     }
-    int length = text.length - start;
-    boolean rounded =
-        Double.isInfinite(value)
-            ? !isWordInfinity(text, start, length)
-            : value == 0 && !isZero(text, start, length);
-    return rounded ? Double.NaN : value;
+    return isOutOfRange(value, text, start, text.length - start) ? Double.NaN : value;
+  }
+
+  private static boolean isOutOfRange(double value, byte[] text, int from, int length) {
+    return Double.isInfinite(value)
+        ? !isWordInfinity(text, from, length)
+        : value == 0 && !isZero(text, from, length);
   }
 
   private static boolean isSpace(byte b) {

@@ -14,24 +14,18 @@ public final class Picks {
   private static final long MOST_REPEATS = 1_000_000;
 
   private final RandomGenerator random;
-  private final long count;
   private long left;
   private long wanted;
 
   public Picks(RandomGenerator random, long size, long count) {
     this.random = random;
-    this.count = Math.min(size, count);
     this.left = size;
-    this.wanted = this.count;
+    this.wanted = Math.min(size, count);
   }
 
   /** Whether the sample is so small that random probing is faster than a full pass. */
   public static boolean isFew(long size, long count) {
     return size > 64 && count < size / 4;
-  }
-
-  public long count() {
-    return count;
   }
 
   /** Whether the next element belongs to the sample. */

@@ -8,6 +8,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Floats;
 import io.sentinelha.server.command.base.LongDouble;
 import io.sentinelha.server.engine.Call;
@@ -15,9 +16,10 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.collection.ZsetValue;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.function.DoubleConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Implements GEOADD, GEODIST, GEOHASH and GEOPOS on sorted sets whose scores are geohashes. */
@@ -109,11 +111,8 @@ public final class GeoCommands implements CommandFamily {
     if (count % 3 != 0 || (onlyNew && onlyOld)) {
       throw CommandError.SYNTAX;
     }
-    List<byte[]> instead = new ArrayList<>();
-    instead.add(ZADD);
-    for (int i = 1; i < at; i++) {
-      instead.add(args.bytes(i));
-    }
+    List<byte[]> instead = Arguments.copies(args, 0, at);
+    instead.set(0, ZADD);
     long[] scores = new long[count / 3];
     for (int i = 0; i < scores.length; i++) {
       double[] place = place(args, at + 3 * i);
@@ -155,29 +154,23 @@ public final class GeoCommands implements CommandFamily {
   }
 
   private static void hash(Call call) {
-    ZsetValue set = call.read(1, ZsetValue.class);
-    int count = call.args().count();
-    call.reply().array(count - 2L);
-    for (int i = 2; i < count; i++) {
-      double score = score(set, call.args().slice(i));
-      if (Double.isNaN(score)) {
-        call.reply().nil();
-      } else {
-        call.reply().bulk(GeoGrid.text(score));
-      }
-    }
+    replyPerMember(call, Reply::nil, score -> call.reply().bulk(GeoGrid.text(score)));
   }
 
   private static void position(Call call) {
+    replyPerMember(call, Reply::nilArray, score -> place(call.reply(), GeoGrid.place(score)));
+  }
+
+  private static void replyPerMember(Call call, Consumer<Reply> missing, DoubleConsumer found) {
     ZsetValue set = call.read(1, ZsetValue.class);
     int count = call.args().count();
     call.reply().array(count - 2L);
     for (int i = 2; i < count; i++) {
       double score = score(set, call.args().slice(i));
       if (Double.isNaN(score)) {
-        call.reply().nilArray();
+        missing.accept(call.reply());
       } else {
-        place(call.reply(), GeoGrid.place(score));
+        found.accept(score);
       }
     }
   }

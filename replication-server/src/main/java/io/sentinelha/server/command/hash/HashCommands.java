@@ -8,6 +8,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.ElementScan;
 import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.command.base.LongDouble;
@@ -71,8 +72,7 @@ public final class HashCommands implements CommandFamily {
   private static void set(Call call) {
     Args args = call.args();
     if (args.count() % 2 != 0) {
-      throw CommandError.of(
-          "ERR wrong number of arguments for '" + call.command().name() + "' command");
+      throw Arguments.wrongCount(call);
     }
     HashValue hash = open(call);
     int added = 0;

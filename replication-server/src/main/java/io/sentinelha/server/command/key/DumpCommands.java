@@ -3,10 +3,12 @@ package io.sentinelha.server.command.key;
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.config.BoolSetting;
 import io.sentinelha.resp.config.Setting;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Expiry;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
@@ -15,7 +17,6 @@ import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.rdb.DumpPayload;
 import io.sentinelha.server.store.Items;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +119,7 @@ public final class DumpCommands implements CommandFamily {
   private static void expired(Call call, boolean wasThere) {
     if (wasThere) {
       call.changed(1, GENERIC, "del");
-      call.propagate(KeyCommands.ascii("DEL"), call.args().bytes(1));
+      call.propagate(ByteText.toBytes("DEL"), call.args().bytes(1));
     }
     call.reply().ok();
   }
@@ -128,11 +129,9 @@ public final class DumpCommands implements CommandFamily {
     if (!relative) {
       return;
     }
-    List<byte[]> words = new ArrayList<>();
-    for (int i = 0; i < call.args().count(); i++) {
-      words.add(i == 2 ? Numbers.text(expireAt) : call.args().bytes(i));
-    }
-    words.add(KeyCommands.ascii("ABSTTL"));
+    List<byte[]> words = Arguments.copies(call.args(), 0, call.args().count());
+    words.set(2, Numbers.text(expireAt));
+    words.add(ByteText.toBytes("ABSTTL"));
     call.propagate(words.toArray(byte[][]::new));
   }
 

@@ -3,8 +3,10 @@ package io.sentinelha.server.command.key;
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Expiry;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
@@ -14,8 +16,8 @@ import java.util.List;
 
 /** Implements EXPIRE, TTL, PERSIST and their variants. */
 final class ExpiryCommands {
-  private static final byte[] DEL = KeyCommands.ascii("DEL");
-  private static final byte[] PEXPIREAT = KeyCommands.ascii("PEXPIREAT");
+  private static final byte[] DEL = ByteText.toBytes("DEL");
+  private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
   private static final class Conditions {
     boolean nx;
@@ -69,9 +71,7 @@ final class ExpiryCommands {
 
   private static void propagate(Call call, byte[] key, long at) {
     List<byte[]> words = new ArrayList<>(List.of(PEXPIREAT, key, Numbers.text(at)));
-    for (int i = 3; i < call.args().count(); i++) {
-      words.add(call.args().bytes(i));
-    }
+    words.addAll(Arguments.copies(call.args(), 3, call.args().count()));
     call.propagate(words.toArray(byte[][]::new));
   }
 

@@ -1,7 +1,6 @@
 package io.sentinelha.server.command.key;
 
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
@@ -213,9 +212,5 @@ public final class KeyCommands implements CommandFamily {
     }
     call.changed();
     call.reply().ok();
-  }
-
-  static byte[] ascii(String text) {
-    return text.getBytes(ISO_8859_1);
   }
 }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
-import io.sentinelha.server.command.base.Arguments;
+import io.sentinelha.resp.command.Help;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.Items;
@@ -23,7 +23,7 @@ final class PopulateCommand {
   private static void populate(Call call) {
     Args args = call.args();
     if (args.count() < 3 || args.count() > 5) {
-      throw Arguments.badSubcommand(call.args(), "DEBUG");
+      throw Help.wrongSubcommand(call.args(), "DEBUG");
     }
     long count = positive(args, 2);
     String prefix = args.count() > 3 ? args.text(3) : "key";

@@ -73,8 +73,7 @@ public final class ListCommands implements CommandFamily {
   private void pop(Call call, boolean tail) {
     Args args = call.args();
     if (args.count() > 3) {
-      throw CommandError.of(
-          "ERR wrong number of arguments for '" + call.command().name() + "' command");
+      throw Arguments.wrongCount(call);
     }
     boolean several = args.count() == 3;
     long most = several ? Arguments.positive(args, 2) : 1;

@@ -65,11 +65,7 @@ final class SetAlgebra {
   }
 
   private static void tell(Call call, Operation operation) {
-    SetValue result = result(call, operation, 1);
-    call.reply().set(result.size());
-    for (SetValue.Cursor cursor = result.cursor(); cursor.next(); ) {
-      Elements.tell(call.reply(), cursor.member());
-    }
+    SetCommands.writeMembers(call, result(call, operation, 1));
   }
 
   private static void store(Call call, Operation operation, String event) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Implements the set commands, except those in {@link SetAlgebra}. */
 public final class SetCommands implements CommandFamily {
@@ -38,7 +39,7 @@ public final class SetCommands implements CommandFamily {
         .on("sismember", SetCommands::isMember)
         .on("smismember", SetCommands::areMembers)
         .on("scard", call -> Elements.replySize(call, SetValue.class))
-        .on("smembers", SetCommands::members)
+        .on("smembers", call -> writeMembers(call, call.read(1, SetValue.class)))
         .on("spop", this::pop)
         .on("srandmember", this::pick)
         .on("sscan", SetCommands::scan);
@@ -123,8 +124,7 @@ public final class SetCommands implements CommandFamily {
     }
   }
 
-  private static void members(Call call) {
-    SetValue set = call.read(1, SetValue.class);
+  static void writeMembers(Call call, @Nullable SetValue set) {
     call.reply().set(set == null ? 0 : set.size());
     if (set != null) {
       for (SetValue.Cursor cursor = set.cursor(); cursor.next(); ) {
@@ -166,7 +166,7 @@ public final class SetCommands implements CommandFamily {
       return;
     }
     if (count >= set.size()) {
-      members(call);
+      writeMembers(call, call.read(1, SetValue.class));
       call.changed(1, SET, "spop", set.size());
       call.remove(1);
       call.notify(1, GENERIC, "del");

@@ -1,15 +1,14 @@
 package io.sentinelha.server.command.stream;
 
 import static io.sentinelha.server.keyspace.NotificationClass.STREAM;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.command.Help;
 import io.sentinelha.resp.server.loop.HeapRoom;
-import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.stream.ConsumerGroup;
@@ -26,17 +25,17 @@ final class StreamGroups {
   /** Bytes of a propagated XCLAIM, excluding key, group and consumer names. */
   private static final long CLAIM_BYTES = 160;
 
-  private static final byte[] XCLAIM = ascii("XCLAIM");
-  private static final byte[] XGROUP = ascii("XGROUP");
-  private static final byte[] SETID = ascii("SETID");
-  private static final byte[] CREATECONSUMER = ascii("CREATECONSUMER");
-  private static final byte[] ENTRIESREAD = ascii("ENTRIESREAD");
-  private static final byte[] ZERO = ascii("0");
-  private static final byte[] TIME = ascii("TIME");
-  private static final byte[] RETRYCOUNT = ascii("RETRYCOUNT");
-  private static final byte[] FORCE = ascii("FORCE");
-  private static final byte[] JUSTID = ascii("JUSTID");
-  private static final byte[] LASTID = ascii("LASTID");
+  private static final byte[] XCLAIM = ByteText.toBytes("XCLAIM");
+  private static final byte[] XGROUP = ByteText.toBytes("XGROUP");
+  private static final byte[] SETID = ByteText.toBytes("SETID");
+  private static final byte[] CREATECONSUMER = ByteText.toBytes("CREATECONSUMER");
+  private static final byte[] ENTRIESREAD = ByteText.toBytes("ENTRIESREAD");
+  private static final byte[] ZERO = ByteText.toBytes("0");
+  private static final byte[] TIME = ByteText.toBytes("TIME");
+  private static final byte[] RETRYCOUNT = ByteText.toBytes("RETRYCOUNT");
+  private static final byte[] FORCE = ByteText.toBytes("FORCE");
+  private static final byte[] JUSTID = ByteText.toBytes("JUSTID");
+  private static final byte[] LASTID = ByteText.toBytes("LASTID");
 
   private StreamGroups() {}
 
@@ -176,12 +175,12 @@ final class StreamGroups {
       } else if (args.is(i, "ENTRIESREAD") && i + 1 < args.count()) {
         read = entriesRead(call, ++i);
       } else {
-        throw Arguments.badSubcommand(args, "XGROUP");
+        throw Help.wrongSubcommand(args, "XGROUP");
       }
     }
     StreamValue stream = stream(call, make);
     if (args.count() > 8) {
-      throw Arguments.badSubcommand(args, "XGROUP");
+      throw Help.wrongSubcommand(args, "XGROUP");
     }
     StreamId id = StreamId.MIN;
     if (!args.is(4, "$")) {
@@ -206,13 +205,13 @@ final class StreamGroups {
     long read = ConsumerGroup.UNKNOWN;
     for (int i = 5; i < args.count(); i += 2) {
       if (!args.is(i, "ENTRIESREAD") || i + 1 == args.count()) {
-        throw Arguments.badSubcommand(args, "XGROUP");
+        throw Help.wrongSubcommand(args, "XGROUP");
       }
       read = entriesRead(call, i + 1);
     }
     ConsumerGroup group = group(call);
     if (args.count() > 7) {
-      throw Arguments.badSubcommand(args, "XGROUP");
+      throw Help.wrongSubcommand(args, "XGROUP");
     }
     StreamValue stream = call.write(2, StreamValue.class);
     StreamId id = args.is(4, "$") && stream != null ? stream.lastId() : StreamIds.lenient(args, 4);
@@ -278,10 +277,6 @@ final class StreamGroups {
       call.changed();
     }
     call.reply().integer(count);
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(ISO_8859_1);
   }
 
   /** Rejects a command if the heap cannot hold the XCLAIM commands that it would propagate. */

@@ -4,7 +4,6 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.command.Help;
-import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.store.stream.Consumer;
@@ -44,11 +43,11 @@ final class StreamInfo {
     long most = USUAL_COUNT;
     if (full) {
       if (!args.is(3, "FULL") || (args.count() != 4 && args.count() != 6)) {
-        throw Arguments.badSubcommand(args, "XINFO");
+        throw Help.wrongSubcommand(args, "XINFO");
       }
       if (args.count() == 6) {
         if (!args.is(4, "COUNT")) {
-          throw Arguments.badSubcommand(args, "XINFO");
+          throw Help.wrongSubcommand(args, "XINFO");
         }
         long given = args.number(5);
         most = given < 0 ? USUAL_COUNT : given == 0 ? Long.MAX_VALUE : given;

@@ -8,6 +8,7 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.server.LinkRole;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Growth;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Registry;
@@ -318,14 +319,8 @@ final class StreamRead {
   /** Blocks the client, replacing {@code $} with the current last ID for the retry. */
   private void block(List<StreamId> after) {
     if (!grouped) {
-      List<byte[]> words = new ArrayList<>();
-      for (int i = 0; i < firstKey - 1; i++) {
-        words.add(args.bytes(i));
-      }
-      words.add(STREAMS);
-      for (int i = 0; i < streams; i++) {
-        words.add(args.bytes(firstKey + i));
-      }
+      List<byte[]> words = Arguments.copies(args, 0, firstKey + streams);
+      words.set(firstKey - 1, STREAMS);
       after.forEach(id -> words.add(StreamIds.bytes(id)));
       call.runAgainWith(Args.of(words.toArray(byte[][]::new)));
     }

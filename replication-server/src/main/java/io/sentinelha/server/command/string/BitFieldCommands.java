@@ -129,14 +129,11 @@ final class BitFieldCommands {
   }
 
   private static Verb verb(Args args, int at, int more) {
-    if (args.is(at, "GET") && more >= 2) {
-      return Verb.GET;
-    } else if (args.is(at, "SET") && more >= 3) {
-      return Verb.SET;
-    } else if (args.is(at, "INCRBY") && more >= 3) {
-      return Verb.INCRBY;
+    Verb verb = Arguments.choice(args, at, Verb.values(), CommandError.SYNTAX);
+    if (more < (verb == Verb.GET ? 2 : 3)) {
+      throw CommandError.SYNTAX;
     }
-    throw CommandError.SYNTAX;
+    return verb;
   }
 
   private static boolean isSigned(Args args, int at) {

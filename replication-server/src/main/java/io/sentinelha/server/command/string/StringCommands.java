@@ -2,11 +2,11 @@ package io.sentinelha.server.command.string;
 
 import static io.sentinelha.server.keyspace.NotificationClass.GENERIC;
 import static io.sentinelha.server.keyspace.NotificationClass.STRING;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
-import io.sentinelha.resp.CommandError;
+import io.sentinelha.resp.ByteText;
 import io.sentinelha.resp.Numbers;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Expiry;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements GET, SET and their variants, and registers the other string commands. */
 public final class StringCommands implements CommandFamily {
-  private static final byte[] SET = ascii("SET");
-  private static final byte[] DEL = ascii("DEL");
-  private static final byte[] PXAT = ascii("PXAT");
-  private static final byte[] PERSIST = ascii("PERSIST");
-  private static final byte[] PEXPIREAT = ascii("PEXPIREAT");
+  private static final byte[] SET = ByteText.toBytes("SET");
+  private static final byte[] DEL = ByteText.toBytes("DEL");
+  private static final byte[] PXAT = ByteText.toBytes("PXAT");
+  private static final byte[] PERSIST = ByteText.toBytes("PERSIST");
+  private static final byte[] PEXPIREAT = ByteText.toBytes("PEXPIREAT");
 
   @Override
   public void register(Registry registry) {
@@ -189,8 +189,7 @@ public final class StringCommands implements CommandFamily {
 
   private static void requirePairs(Call call) {
     if (call.args().count() % 2 == 0) {
-      throw CommandError.of(
-          "ERR wrong number of arguments for '" + call.command().fullName() + "' command");
+      throw Arguments.wrongCount(call);
     }
   }
 
@@ -225,9 +224,5 @@ public final class StringCommands implements CommandFamily {
   private static void strLen(Call call) {
     Object string = call.readString(1);
     call.reply().integer(string == null ? 0 : Items.textLength(string));
-  }
-
-  private static byte[] ascii(String text) {
-    return text.getBytes(ISO_8859_1);
   }
 }

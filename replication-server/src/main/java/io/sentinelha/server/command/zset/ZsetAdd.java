@@ -103,11 +103,7 @@ final class ZsetAdd {
   }
 
   void register(Registry registry) {
-    registry.on("zadd", ZsetAdd::add).on("zincrby", ZsetAdd::increment);
-  }
-
-  private static void add(Call call) {
-    add(call, new Work());
+    registry.on("zadd", call -> add(call, new Work())).on("zincrby", ZsetAdd::increment);
   }
 
   private static void add(Call call, Work work) {
