@@ -39,8 +39,8 @@ public final class ScriptCommands {
     ScriptCommands scripts = new ScriptCommands(runner);
     registry
         .table(ScriptCommands.class, "scripting.txt")
-        .on("eval", call -> scripts.run(call, scripts::evaluate))
-        .on("eval_ro", call -> scripts.run(call, scripts::evaluate))
+        .on("eval", call -> scripts.run(call, scripts.known::evaluate))
+        .on("eval_ro", call -> scripts.run(call, scripts.known::evaluate))
         .on("evalsha", call -> scripts.run(call, scripts::find))
         .on("evalsha_ro", call -> scripts.run(call, scripts::find))
         .on(
@@ -106,10 +106,6 @@ public final class ScriptCommands {
     return known
         .find(sha.toLowerCase(Locale.ROOT))
         .orElseThrow(() -> CommandError.of("NOSCRIPT No matching script. Please use EVAL."));
-  }
-
-  private Script evaluate(String source) {
-    return known.evaluate(source);
   }
 
   private Script load(String source) {

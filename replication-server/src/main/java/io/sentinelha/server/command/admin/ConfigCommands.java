@@ -20,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,16 +54,12 @@ final class ConfigCommands {
                       : glob.matches(Bytes.utf8(name)))
           .forEach(told::add);
     }
-    told.removeIf(name -> !isShown(settings.find(name)));
+    told.removeIf(name -> !Objects.requireNonNull(settings.find(name)).isShown());
     call.reply().map(told.size());
     for (String name : told) {
       Setting setting = settings.find(name);
       call.reply().bulk(name).bulk(ByteText.toBytes(setting == null ? "" : setting.get()));
     }
-  }
-
-  private static boolean isShown(@Nullable Setting setting) {
-    return setting != null && setting.isShown();
   }
 
   /** Evaluates a {@code yes}, {@code no} or {@code local} setting for the calling client. */

@@ -1,6 +1,5 @@
 package io.sentinelha.server.command.admin;
 
-import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.command.ClientTracking;
 import io.sentinelha.resp.command.CommandCommands;
@@ -11,7 +10,6 @@ import io.sentinelha.server.engine.CommandFamily;
 import io.sentinelha.server.engine.EndStep;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -57,11 +55,8 @@ public final class ServerCommands implements CommandFamily {
   }
 
   private static void shutdown(Call call) {
-    Args args = call.args();
-    List<String> options = new ArrayList<>();
-    for (int i = 1; i < args.count(); i++) {
-      options.add(args.slice(i).toString().toLowerCase(Locale.ROOT));
-    }
+    List<String> options =
+        Arguments.texts(call.args(), 1).stream().map(o -> o.toLowerCase(Locale.ROOT)).toList();
     if (options.equals(List.of("abort"))) {
       if (!call.engine().ending().abort()) {
         throw CommandError.of("ERR No shutdown in progress.");

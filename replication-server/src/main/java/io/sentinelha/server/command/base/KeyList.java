@@ -6,8 +6,8 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.store.ValueType;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The {@code numkeys key ...} arguments of LMPOP, ZMPOP and their blocking forms.
@@ -58,11 +58,7 @@ public record KeyList(int first, int behind) {
   }
 
   public static List<Bytes> between(Args args, int from, int to) {
-    List<Bytes> keys = new ArrayList<>();
-    for (int i = from; i < to; i++) {
-      keys.add(args.value(i));
-    }
-    return keys;
+    return IntStream.range(from, to).mapToObj(args::value).toList();
   }
 
   /** Blocks the client on these keys, or replies nil where blocking is not allowed. */

@@ -108,8 +108,7 @@ public final class HashCommands implements CommandFamily {
   }
 
   private void get(Call call) {
-    HashValue hash = call.read(1, HashValue.class);
-    tell(call, find(hash, call.args(), 2));
+    tell(call, find(call.read(1, HashValue.class), call.args(), 2));
   }
 
   private static void tell(Call call, @Nullable Text found) {

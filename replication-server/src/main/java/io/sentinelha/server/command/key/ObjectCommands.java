@@ -73,12 +73,7 @@ final class ObjectCommands {
     if (!(item instanceof byte[]) || !encoding(item).equals("int")) {
       return false;
     }
-    long value =
-        Numbers.parse(
-            Items.textArray(item),
-            Items.textStart(item),
-            Items.textLength(item),
-            CommandError.NOT_AN_INTEGER);
+    long value = Long.parseLong(Items.text(item).toString());
     return value >= 0 && value < 10_000;
   }
 

@@ -27,9 +27,8 @@ final class ScanCommands {
         .keys()
         .forEach(
             item -> {
-              boolean fits = glob == null || glob.matches(Bytes.of(Items.key(item)));
-              if (fits && !call.engine().keys().isExpired(item)) {
-                byte[] key = Items.key(item);
+              byte[] key = Items.key(item);
+              if (fits(item, key, glob, null) && !call.engine().keys().isExpired(item)) {
                 growth.keeps(key.length);
                 found.add(key);
               }

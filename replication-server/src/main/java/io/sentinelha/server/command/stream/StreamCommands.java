@@ -6,6 +6,7 @@ import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.resp.config.LongSetting;
+import io.sentinelha.server.command.base.Arguments;
 import io.sentinelha.server.command.base.Elements;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.CommandFamily;
@@ -117,11 +118,8 @@ public final class StreamCommands implements CommandFamily {
     if (id == null && !trim.needsRewriting()) {
       return;
     }
-    Args args = call.args();
-    byte[][] arguments = new byte[args.count()][];
-    for (int i = 0; i < arguments.length; i++) {
-      arguments[i] = args.bytes(i);
-    }
+    byte[][] arguments =
+        Arguments.copies(call.args(), 0, call.args().count()).toArray(byte[][]::new);
     if (trim.needsRewriting()) {
       trim.rewrite(arguments, stream);
     }
@@ -174,11 +172,7 @@ public final class StreamCommands implements CommandFamily {
       call.reply().integer(0);
       return;
     }
-    List<StreamId> ids = new ArrayList<>();
-    for (int i = 2; i < call.args().count(); i++) {
-      ids.add(StreamIds.strict(call.args(), i));
-    }
-    long removed = stream.delete(ids);
+    long removed = stream.delete(StreamIds.all(call.args(), 2));
     if (removed > 0) {
       call.changed(1, STREAM, "xdel", removed);
     }

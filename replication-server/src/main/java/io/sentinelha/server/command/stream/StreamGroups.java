@@ -15,7 +15,6 @@ import io.sentinelha.server.store.stream.ConsumerGroup;
 import io.sentinelha.server.store.stream.Pending;
 import io.sentinelha.server.store.stream.StreamId;
 import io.sentinelha.server.store.stream.StreamValue;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -263,10 +262,7 @@ final class StreamGroups {
       call.reply().integer(0);
       return;
     }
-    List<StreamId> ids = new ArrayList<>();
-    for (int i = 3; i < args.count(); i++) {
-      ids.add(StreamIds.strict(args, i));
-    }
+    List<StreamId> ids = StreamIds.all(args, 3);
     int count = 0;
     for (StreamId id : ids) {
       if (group.acknowledge(id)) {

@@ -7,6 +7,8 @@ import io.sentinelha.resp.CommandError;
 import io.sentinelha.resp.Numbers;
 import io.sentinelha.resp.Slice;
 import io.sentinelha.server.store.stream.StreamId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,6 +39,15 @@ final class StreamIds {
   /** Parses an ID, rejecting {@code -} and {@code +}. */
   static StreamId strict(Args args, int index) {
     return parse(args.slice(index), 0, true);
+  }
+
+  /** Parses every argument from an index on as an ID. */
+  static List<StreamId> all(Args args, int from) {
+    List<StreamId> ids = new ArrayList<>();
+    for (int i = from; i < args.count(); i++) {
+      ids.add(strict(args, i));
+    }
+    return ids;
   }
 
   /** Parses an ID, accepting {@code -} and {@code +} as the minimum and maximum. */

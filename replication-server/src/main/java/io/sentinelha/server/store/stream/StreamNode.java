@@ -1,6 +1,7 @@
 package io.sentinelha.server.store.stream;
 
 import io.sentinelha.resp.Slice;
+import io.sentinelha.server.store.packed.PackedEntry;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -196,11 +197,12 @@ final class StreamNode {
 
   /** Whether untrusted bytes form a node with at least one entry, live or deleted. */
   static boolean isValid(byte[] bytes) {
-    if (!StreamPack.isValid(bytes)) {
+    try {
+      PackedEntry.check(bytes);
+    } catch (IllegalArgumentException e) {
       return false;
     }
-    Check check = new Check(new StreamPack(bytes));
-    return check.passes();
+    return new Check(new StreamPack(bytes)).passes();
   }
 
   /** Checks that a valid listpack has the structure of a node. */

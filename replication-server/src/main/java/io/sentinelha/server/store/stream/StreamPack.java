@@ -139,14 +139,4 @@ final class StreamPack {
           Arrays.copyOf(bytes, Math.max(length + more + TAIL, bytes.length + (bytes.length >> 1)));
     }
   }
-
-  /** Whether untrusted bytes form a valid listpack. */
-  static boolean isValid(byte[] bytes) {
-    try {
-      PackedEntry.check(bytes);
-      return true;
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
 }
