@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users get what their rules say and nothing else. */
+/** Tests that ACL rules allow exactly the commands, keys and channels that they name. */
 final class AclTest {
 
   private static final String DENIED_KEY =
@@ -91,14 +91,14 @@ final class AclTest {
   }
 
   @Test
-  void moreKeysThanThereAreArgumentsAreNotLookedFor() {
+  void excessiveNumkeysIsAnError() {
     TestClient client = user("+@all", "~mine");
     assertThat(client.line("ZUNION 9223372036854775807 mine")).startsWith("-ERR");
     assertThat(client.line("COMMAND GETKEYS ZUNION 9223372036854775807 mine")).startsWith("-ERR");
   }
 
   @Test
-  void whoLosesARightWhileWaitingGetsNothing() {
+  void blockedClientThatLosesPermissionIsDenied() {
     TestClient client = user("+@all", "~mine");
     client.line("BLPOP mine 0");
     admin.line("ACL SETUSER u resetkeys");
@@ -136,7 +136,7 @@ final class AclTest {
   }
 
   @Test
-  void whoMayNoLongerListenIsCutOff() {
+  void subscriberThatLosesPermissionIsDisconnected() {
     TestClient client = user("+@all", "allchannels");
     client.line("SUBSCRIBE news");
     admin.line("ACL SETUSER u resetchannels &other");
@@ -144,7 +144,7 @@ final class AclTest {
   }
 
   @Test
-  void aDeletedUserIsCutOffAndCannotComeBack() {
+  void deletedUserIsDisconnectedAndCannotLogIn() {
     TestClient client = user("+@all");
     assertThat(admin.line("ACL DELUSER u nobody")).isEqualTo(":1\r\n");
     assertThat(client.closed).isTrue();
@@ -174,7 +174,7 @@ final class AclTest {
   }
 
   @Test
-  void refusalsAreLoggedAndTheSameAgainIsCounted() {
+  void aclLogGroupsRepeatedDenials() {
     TestClient client = user("~a", "+get");
     client.line("GET b");
     client.line("GET b");
@@ -189,7 +189,7 @@ final class AclTest {
   }
 
   @Test
-  void theRulesThatAreToldMakeTheSameUser() {
+  void aclListOutputRecreatesTheSameUser() {
     for (String rules :
         List.of(
             "+@all -@dangerous +info",
@@ -206,7 +206,7 @@ final class AclTest {
   }
 
   @Test
-  void aPasswordForTheDefaultUserShutsTheDoor() {
+  void requirepassRequiresAuthentication() {
     assertThat(admin.line("CONFIG SET requirepass secret")).isEqualTo("+OK\r\n");
     TestClient client = test.client();
     assertThat(client.line("GET k")).isEqualTo("-NOAUTH Authentication required.\r\n");
@@ -215,7 +215,7 @@ final class AclTest {
   }
 
   @Test
-  void transactionsOfAMasterAreRunWhateverTheDefaultUserMay() {
+  void transactionsFromTheMasterBypassAcls() {
     TestClient master = test.client();
     master.client.attach(LinkRole.class, LinkRole.MASTER);
     TestClient other = test.client();

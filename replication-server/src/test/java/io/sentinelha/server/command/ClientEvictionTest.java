@@ -18,7 +18,7 @@ final class ClientEvictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"1mb", "1%"})
-  void theClientThatHoldsTooMuchGoesUnlessItIsSpared(String limit) throws Exception {
+  void largestClientIsEvictedUnlessExempt(String limit) throws Exception {
     try (Node ours = Node.ours(folder, "--maxmemory", "100mb");
         RawClient spared = new RawClient(ours.port());
         RawClient greedy = new RawClient(ours.port())) {
@@ -36,7 +36,7 @@ final class ClientEvictionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SUBSCRIBE", "PSUBSCRIBE", "WATCH", "CLIENT TRACKING ON BCAST PREFIX"})
-  void namesThatAreKeptForAClientCount(String command) throws Exception {
+  void retainedNamesCountTowardsClientMemory(String command) throws Exception {
     try (Node ours = Node.ours(folder, "--maxmemory-clients", "200kb");
         RawClient greedy = new RawClient(ours.port())) {
       assertThatIOException()
@@ -56,7 +56,7 @@ final class ClientEvictionTest {
     "WATCH, UNWATCH",
     "CLIENT TRACKING ON BCAST PREFIX, CLIENT TRACKING OFF"
   })
-  void namesThatAreGivenUpCountNoMore(String command, String undo) throws Exception {
+  void releasedNamesNoLongerCount(String command, String undo) throws Exception {
     try (Node ours = Node.ours(folder, "--maxmemory-clients", "200kb");
         RawClient modest = new RawClient(ours.port())) {
       for (int i = 0; i < 300; i++) {

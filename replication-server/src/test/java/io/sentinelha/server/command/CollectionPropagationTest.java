@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What commands on collections put into the append-only file and send to replicas. */
+/** Tests what hash, list, set and sorted set commands propagate to the AOF and replicas. */
 final class CollectionPropagationTest {
 
   private final TestEngine server = new TestEngine(Families.all());
@@ -62,7 +62,7 @@ final class CollectionPropagationTest {
         "sort l alpha store d; sort l alpha store d",
         "sort l alpha;",
       })
-  void aCommandGoesIntoTheStreamAsRedisSendsIt(String command, String stream) {
+  void commandIsPropagatedAsRedisPropagatesIt(String command, String stream) {
     client.line("hset h a 1 n 5");
     client.line("rpush l a b c");
     client.line("sadd s 1 2");
@@ -73,7 +73,7 @@ final class CollectionPropagationTest {
   }
 
   @Test
-  void membersTakenAtRandomGoIntoTheStreamByName() {
+  void spopIsPropagatedAsSrem() {
     client.line("sadd s a b c d");
     server.stream.clear();
     client.line("spop s");
@@ -96,7 +96,7 @@ final class CollectionPropagationTest {
   }
 
   @Test
-  void aKeyOfAnotherTypeWakesNobody() {
+  void keyOfAnotherTypeDoesNotUnblock() {
     waiter.line("bzpopmin k 0");
     client.line("rpush k a");
     assertThat(waiter.received()).isEmpty();

@@ -7,7 +7,7 @@ import io.sentinelha.server.engine.TestEngine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Memory stays below maxmemory, and the right keys go. */
+/** Tests that memory stays below maxmemory and that each policy evicts the right keys. */
 final class EvictionTest {
 
   private static final int KEYS = 4_000;
@@ -28,7 +28,7 @@ final class EvictionTest {
     test.stream.clear();
   }
 
-  /** Takes the room of an eighth of the keys away. */
+  /** Lowers maxmemory to seven eighths of the current usage. */
   private void shrink(String policy) {
     long most = test.engine.memory().used() / 8 * 7;
     client.line("CONFIG SET maxmemory-policy " + policy + " maxmemory " + most);
@@ -60,14 +60,14 @@ final class EvictionTest {
   }
 
   @Test
-  void whatWasNotUsedForLongGoesFirst() {
+  void lruEvictsTheLeastRecentlyUsed() {
     shrink("allkeys-lru");
     assertThat(left("new")).isGreaterThan(KEYS * 95 / 100);
     assertThat(left("old")).isLessThan(KEYS * 80 / 100);
   }
 
   @Test
-  void whatIsUsedSeldomGoesFirst() {
+  void lfuEvictsTheLeastFrequentlyUsed() {
     client.line("CONFIG SET maxmemory-policy allkeys-lfu");
     for (int i = 0; i < KEYS; i++) {
       client.call("SET", "old" + i, value);
@@ -82,7 +82,7 @@ final class EvictionTest {
   }
 
   @Test
-  void whatNeverExpiresIsSparedByVolatilePolicies() {
+  void volatilePoliciesKeepKeysWithoutTtl() {
     for (int i = 0; i < KEYS; i++) {
       client.call("EXPIRE", "new" + i, i < KEYS / 2 ? "100000" : "1000");
     }
@@ -96,20 +96,20 @@ final class EvictionTest {
   }
 
   @Test
-  void whenNothingMayGoWritesAreRefused() {
+  void writesFailWhenNoKeyCanBeEvicted() {
     client.line("CONFIG SET maxmemory-policy volatile-random maxmemory 1000");
     assertThat(client.line("SET k v")).startsWith("-OOM");
   }
 
   @Test
-  void anyKeyMayGo() {
+  void randomPolicyEvictsAnyKey() {
     shrink("allkeys-random");
     assertThat(left("old")).isBetween(KEYS * 7 / 10, KEYS * 95 / 100);
     assertThat(left("new")).isBetween(KEYS * 7 / 10, KEYS * 95 / 100);
   }
 
   @Test
-  void whatIsEvictedIsDeletedInTheStreamAndAnnounced() {
+  void evictionIsPropagatedAndNotified() {
     TestClient listener = test.client();
     client.line("CONFIG SET notify-keyspace-events Ee");
     listener.line("SUBSCRIBE __keyevent@0__:evicted");
@@ -120,7 +120,7 @@ final class EvictionTest {
   }
 
   @Test
-  void aReplicaLeavesItToItsMaster() {
+  void replicaDoesNotEvict() {
     test.engine.replica(true);
     client.line("CONFIG SET maxmemory-policy allkeys-lru maxmemory 1000");
     client.line("PING");

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys go to a real server, and only those that arrived are removed. */
+/** Tests MIGRATE to redis-server: only keys that the target accepted are deleted. */
 final class MigrateTest {
   @TempDir private Path folder;
 
   @Test
   @NeedsRedis
-  void whatTheTargetRefusesStaysHereAndOnTheReplica() throws Exception {
+  void keysRejectedByTheTargetStayOnSourceAndReplica() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node replica = Node.real(folder.resolve("replica"));
         Node target = Node.real(folder.resolve("target"))) {

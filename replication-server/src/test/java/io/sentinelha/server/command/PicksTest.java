@@ -7,7 +7,7 @@ import io.sentinelha.server.engine.TestEngine;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A number in a request neither keeps everybody waiting nor fills the memory. */
+/** Tests the limit on negative counts in SRANDMEMBER, HRANDFIELD and ZRANDMEMBER. */
 final class PicksTest {
 
   private final TestClient client = new TestEngine(Families.all()).client();
@@ -20,7 +20,7 @@ final class PicksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SRANDMEMBER s", "HRANDFIELD h", "ZRANDMEMBER z"})
-  void aMillionPicksAreTheMost(String command) {
+  void negativeCountIsLimitedToAMillion(String command) {
     assertThat(client.line(command + " -1000000")).startsWith("*1000000\r\n");
     assertThat(client.line(command + " -1000001")).isEqualTo("-ERR value is out of range\r\n");
     assertThat(client.line(command + " -9223372036854775807")).startsWith("-ERR value is out of");

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What goes into the append-only file and to replicas. */
+/**
+ * Tests what string and key commands, expiry and transactions propagate to the AOF and replicas.
+ */
 final class PropagationTest {
 
   private static final long NOW = 1_700_000_000_000L;
@@ -67,7 +69,7 @@ final class PropagationTest {
         "touch s;",
         "get nokey;",
       })
-  void aCommandGoesIntoTheStreamAsRedisSendsIt(String command, String stream) {
+  void commandIsPropagatedAsRedisPropagatesIt(String command, String stream) {
     client.line("set s text");
     client.line("set n 5");
     client.line("set t text ex 1000");
@@ -86,7 +88,7 @@ final class PropagationTest {
   }
 
   @Test
-  void oneExpiredKeyStandsForItself() {
+  void singleExpiryIsPropagatedWithoutMulti() {
     client.line("set k 5 px 10");
     client.line("set l 5 px 10");
     server.pass(11);
@@ -97,7 +99,7 @@ final class PropagationTest {
   }
 
   @Test
-  void theTimerDeletesWhatHasExpired() {
+  void activeExpiryDeletesExpiredKeys() {
     for (int i = 0; i < 2_000; i++) {
       client.line("set k" + i + " v px " + (i < 1_500 ? 100 : 100_000));
     }
@@ -139,7 +141,7 @@ final class PropagationTest {
   }
 
   @Test
-  void aChangeOfDatabaseInsideATransactionIsTold() {
+  void selectInsideATransactionIsPropagated() {
     client.line("multi");
     client.line("set a 1");
     client.line("select 2");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Waiting for entries. */
+/** Tests XREAD and XREADGROUP with BLOCK. */
 final class StreamBlockingTest {
 
   private static final String ENTRY = "*2\r\n$3\r\n2-1\r\n*2\r\n$1\r\nf\r\n$1\r\nv\r\n";
@@ -55,7 +55,7 @@ final class StreamBlockingTest {
   }
 
   @Test
-  void whoWaitsInAGroupLearnsThatItIsGone() {
+  void destroyingTheGroupUnblocksItsReader() {
     writer.line("xgroup create s g 0 mkstream");
     first.line("xreadgroup group g a block 0 streams s >");
     writer.line("xgroup destroy s g");
@@ -64,7 +64,7 @@ final class StreamBlockingTest {
   }
 
   @Test
-  void whoWaitsInAGroupLearnsThatTheStreamIsGone() {
+  void deletingTheStreamUnblocksAGroupReader() {
     writer.line("xgroup create s g 0 mkstream");
     first.line("xreadgroup group g a block 0 streams s >");
     second.line("xread block 0 streams s 0");
@@ -75,7 +75,7 @@ final class StreamBlockingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"set s x", "flushall", "flushdb", "swapdb 0 1", "expire s 0"})
-  void whoWaitsInAGroupLearnsThatThereIsNoStreamAnyMore(String event) {
+  void anyRemovalOfTheStreamUnblocksAGroupReader(String event) {
     writer.line("xgroup create s g 0 mkstream");
     first.line("xreadgroup group g a block 0 streams s >");
     writer.line(event);
@@ -83,7 +83,7 @@ final class StreamBlockingTest {
   }
 
   @Test
-  void whoWaitsInAGroupLearnsThatTheStreamHasExpiredThoughNobodyAsksForIt() {
+  void activeExpiryOfTheStreamUnblocksAGroupReader() {
     writer.line("xgroup create s g 0 mkstream");
     first.line("xreadgroup group g a block 0 streams s >");
     writer.line("pexpire s 10");
@@ -93,14 +93,14 @@ final class StreamBlockingTest {
   }
 
   @Test
-  void theTimeOverAnswersNothing() {
+  void timeoutRepliesNil() {
     first.line("xread block 20 streams s $");
     server.pass(21);
     assertThat(first.received()).isEqualTo("*-1\r\n");
   }
 
   @Test
-  void insideATransactionNobodyWaits() {
+  void readInsideATransactionDoesNotBlock() {
     first.line("multi");
     first.line("xread block 0 streams s $");
     assertThat(first.line("exec")).isEqualTo("*1\r\n*-1\r\n");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What streams, bitmaps, HyperLogLogs and places put into the append-only file and to replicas. */
+/** Tests what stream, bitmap, HyperLogLog and geo commands propagate to the AOF and replicas. */
 final class StreamPropagationTest {
 
   private static final List<String> BEFORE =
@@ -98,7 +98,7 @@ final class StreamPropagationTest {
         "geosearchstore out geo fromlonlat 1 1 byradius 1 km;",
         "spublish c m; spublish c m",
       })
-  void aCommandGoesIntoTheStreamAsRedisSendsIt(String command, String stream) {
+  void commandIsPropagatedAsRedisPropagatesIt(String command, String stream) {
     BEFORE.forEach(client::line);
     server.stream.clear();
     client.line(command);
@@ -106,7 +106,7 @@ final class StreamPropagationTest {
   }
 
   @Test
-  void anIdThatTheServerChoseIsTold() {
+  void generatedIdIsPropagated() {
     client.line("xadd s * f v");
     client.line("xadd s 1700000000000-* f v");
     assertThat(server.stream)
@@ -114,7 +114,7 @@ final class StreamPropagationTest {
   }
 
   @Test
-  void whatAMasterHasTrimmedIsTrimmedWithoutLimit() {
+  void trimFromTheMasterIgnoresLimit() {
     for (int i = 1; i <= 10; i++) {
       client.line("xadd s " + i + "-1 f v");
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A client that caches hears what it hears of redis-server. */
+/** Compares CLIENT TRACKING invalidations with those of redis-server. */
 final class TrackingTest {
 
   @TempDir private Path folder;
@@ -83,7 +83,7 @@ final class TrackingTest {
   }
 
   @Test
-  void anExpiryIsNoChangeOfTheClientThatFindsIt() throws Exception {
+  void expiryIsNotAttributedToTheClientThatFindsIt() throws Exception {
     try (Node ours = Node.ours(folder);
         RawClient cache =
             caching(ours, "ON BCAST NOLOOP", "DEBUG SET-ACTIVE-EXPIRE 0; SET a 1 PX 1")) {

@@ -40,7 +40,7 @@ final class TransactionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"get k", "set j 2", "persist k", "del nokey", "set k 2 nx"})
-  void aTransactionOutlivesWhatDoesNotConcernIt(String noise) {
+  void unrelatedCommandsDoNotAbortATransaction(String noise) {
     one.line("set k 1");
     one.line("watch k");
     other.line(noise);
@@ -77,7 +77,7 @@ final class TransactionTest {
   }
 
   @Test
-  void whatAClientWatchedIsForgottenWhenItIsGone() {
+  void watchedKeysAreReleasedOnDisconnect() {
     one.line("watch k");
     one.close();
     other.line("set k 1");

@@ -6,7 +6,7 @@ import io.sentinelha.server.engine.TestClient;
 import io.sentinelha.server.engine.TestEngine;
 import org.junit.jupiter.api.Test;
 
-/** What MONITOR, SLOWLOG, LATENCY and INFO tell. */
+/** Tests MONITOR, SLOWLOG, LATENCY and MEMORY. */
 final class WatchTest {
 
   private final TestEngine test = new TestEngine(Families.all());
@@ -58,7 +58,7 @@ final class WatchTest {
   }
 
   @Test
-  void eventsAreKeptByKindAndTheWorstOfASecondCounts() {
+  void latencyKeepsTheWorstSamplePerEventAndSecond() {
     client.line("CONFIG SET latency-monitor-threshold 10");
     test.engine.observed().latency().add("fork", 9_000_000);
     assertThat(client.line("LATENCY LATEST")).isEqualTo("*0\r\n");

@@ -10,23 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where replies need not be equal byte for byte, and what of them must be equal then.
+ * Lists the tolerated differences between the replies of Redis and of this server.
  *
- * <ul>
- *   <li>What comes in the order of a hash table comes in any order: Redis seeds its tables anew at
- *       every start, so two Redis servers differ as well.
- *   <li>What is picked at random is compared by its type and number.
- *   <li>Cursors of the SCAN family count through our tables, not through Redis'.
- *   <li>SCAN TYPE none of Redis names keys that it finds expired while it looks.
- *   <li>Times to live may differ by what passes between the two servers' commands, at most three
- *       seconds.
- *   <li>EXPIRE with GT or LT, of a time that is the present one but for a millisecond.
- *   <li>Times of deliveries differ by what the run took.
- *   <li>SORT BY with texts that are equal, or without sorting, on a set leaves the order open.
- *   <li>A whole number that INCRBYFLOAT made is no number to OBJECT of Redis, to ours it is one.
- *   <li>SORT of Redis refuses numbers when the C library's errno still says, from an earlier
- *       command, that some number was out of range.
- * </ul>
+ * <p>Hash table order is ignored, because it differs even between two Redis servers. Random picks
+ * are compared by type and count. SCAN cursors differ, and Redis's SCAN TYPE none returns keys that
+ * it finds expired. SORT leaves the order open for equal BY values and for unsorted sets.
+ *
+ * <p>TTLs may differ by up to three seconds, stream delivery times by the duration of the run, and
+ * EXPIRE with GT or LT may compare times a millisecond apart.
+ *
+ * <p>OBJECT reports an integer result of INCRBYFLOAT as {@code int} here but not in Redis. Redis's
+ * SORT rejects valid numbers when errno is still set by an earlier command.
  */
 final class Accepted {
 
@@ -46,13 +40,13 @@ final class Accepted {
   private Accepted() {}
 
   /**
-   * Why two different replies to a step mean the same; empty if they do not.
+   * Why a difference between two replies is tolerated; empty if it is not.
    *
-   * @param queued what was queued, when the step is EXEC
+   * @param queued the queued commands, if the step is EXEC
    */
   static Optional<String> reason(Step step, Object real, Object ours, List<Step> queued) {
     if (real.equals(ours)) {
-      return Optional.of("equal"); // Of transactions, a part.
+      return Optional.of("equal"); // One reply within a transaction.
     }
     String name = step.name();
     if (name.equals("exec")) {
@@ -111,9 +105,8 @@ final class Accepted {
   }
 
   /**
-   * SORT settles the order of all elements but in three cases: BY with texts that are equal, no
-   * sorting of a set, and texts with a byte 0, which Redis compares up to that byte. With LIMIT,
-   * other elements are shown then.
+   * SORT's order is undefined for equal BY values, an unsorted set, and strings with a NUL, which
+   * Redis compares only up to that byte. With LIMIT, different elements may then be returned.
    */
   private static Optional<String> sort(Step step, Object real, Object ours) {
     if (real.equals(STALE_ERRNO)) {
@@ -184,7 +177,7 @@ final class Accepted {
     return first > 0 && second > 0 && Math.abs(first - second) <= tolerance;
   }
 
-  /** The tree as text, without times and what XPENDING and XINFO say of idle times. */
+  /** The reply as text, without the timestamps and idle times of XPENDING and XINFO. */
   private static String withoutTimes(Object tree) {
     return tree.toString()
         .replaceAll(":1\\d{12}", ":time")

@@ -17,14 +17,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever befalls a key, who waits for it is told what a real server tells, or waits on. */
+/**
+ * Compares with redis-server what a blocked client receives after each kind of change to its key.
+ */
 @NeedsRedis
 final class BlockedClientsTest {
 
   @TempDir Path folder;
 
   @Test
-  void whoWaitsLearnsWhatOneLearnsOfARealServer() throws Exception {
+  void blockedClientsGetTheSameRepliesAsOnRedis() throws Exception {
     List<List<String>> lines = lines();
     int dashes = lines.indexOf(List.of("---"));
     List<String> differences = new ArrayList<>();
@@ -46,7 +48,7 @@ final class BlockedClientsTest {
     assertThat(differences).isEmpty();
   }
 
-  /** The last command of the first line is the one that waits. */
+  /** The last command in {@code wait} is the one that blocks. */
   private static List<Step> steps(List<String> wait, List<String> event) {
     List<Step> steps = new ArrayList<>();
     commands(wait).forEach(command -> steps.add(new Step(0, command)));

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares all data of both servers: keys, types, forms, times to live and values. */
+/** Compares the datasets of both servers: keys, types, encodings, TTLs and values. */
 final class DataCheck {
 
   private static final int DATABASES = 16;
@@ -18,11 +18,7 @@ final class DataCheck {
   private final Peer real;
   private final Peer ours;
 
-  /**
-   * A check.
-   *
-   * @param at index that differences are told with
-   */
+  /** {@code at} is the step index with which differences are reported. */
   DataCheck(Judge judge, int at, Peer real, Peer ours) {
     this.judge = judge;
     this.at = at;
@@ -30,7 +26,7 @@ final class DataCheck {
     this.ours = ours;
   }
 
-  /** The first difference. */
+  /** Returns the first difference. */
   Optional<Difference> run() throws IOException {
     for (int i = 0; i < DATABASES; i++) {
       String number = Integer.toString(i);
@@ -79,8 +75,8 @@ final class DataCheck {
   }
 
   /**
-   * Whether a string is a HyperLogLog that other commands have spoiled. What PFADD adds to it
-   * before it notices stays there in Redis, and does not here.
+   * Whether a string is a corrupted HyperLogLog, which a failing PFADD may leave in different
+   * states on the two servers.
    */
   private boolean isBrokenHyperLogLog(Step question) throws IOException {
     if (!question.name().equals("get")) {

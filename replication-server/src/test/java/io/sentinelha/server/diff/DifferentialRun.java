@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares as many commands as are wanted, stream after stream. */
+/** Runs generated command sequences against Redis and this server until a limit is reached. */
 final class DifferentialRun {
 
   private static final int STREAM = 1_000;
@@ -20,24 +20,14 @@ final class DifferentialRun {
   private final int most;
   private long done;
 
-  /**
-   * When a run ends.
-   *
-   * @param commands after at least so many, or
-   * @param seconds after so long; 0 for no such limit
-   */
+  /** Ends a run after this many commands, or after this many seconds unless that is 0. */
   record Limit(long commands, long seconds) {
     boolean isReached(long done, long nanos) {
       return done >= commands || (seconds > 0 && nanos >= seconds * 1_000_000_000L);
     }
   }
 
-  /**
-   * A run.
-   *
-   * @param seed of the first stream
-   * @param most streams that fail before it ends
-   */
+  /** Starts with the sequence for {@code seed}, and stops after {@code most} failing sequences. */
   DifferentialRun(Limit limit, long seed, int most) {
     this.limit = limit;
     this.seed = seed;
@@ -72,7 +62,7 @@ final class DifferentialRun {
     return 1_000 * (long) new SecureRandom().nextInt(1_000_000_000);
   }
 
-  /** What differed, shrunk; empty if nothing did. */
+  /** Returns the failing sequences, minimized. */
   List<String> run(Path folder) throws Exception {
     List<String> failures = new ArrayList<>();
     long began = System.nanoTime();

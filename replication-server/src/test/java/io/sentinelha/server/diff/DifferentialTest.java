@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Streams of generated commands have the same replies and leave the same data on a real server and
- * on ours. {@code -Ddiff.commands} says how many commands, {@code -Ddiff.seed} with which stream to
- * begin, {@code -Ddiff.failures} after how many failing streams to stop.
+ * Checks that generated commands give the same replies and data on Redis and on this server. {@code
+ * -Ddiff.commands} sets the number of commands, {@code -Ddiff.seed} the first seed, and {@code
+ * -Ddiff.failures} the number of failing sequences after which to stop.
  */
 @NeedsRedis
 final class DifferentialTest {
@@ -18,7 +18,7 @@ final class DifferentialTest {
   @TempDir Path folder;
 
   @Test
-  void generatedStreamsGiveWhatARealServerGives() throws Exception {
+  void generatedCommandsBehaveAsOnRedis() throws Exception {
     DifferentialRun run =
         new DifferentialRun(
             new DifferentialRun.Limit(Long.getLong("diff.commands", 150_000), 0),

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs a stream on both servers and compares. */
+/** Runs one command sequence on Redis and on this server, and compares replies and data. */
 final class Duel {
 
   private static final int AT_ONCE = 200;
@@ -21,7 +21,7 @@ final class Duel {
 
   private final Judge judge = new Judge();
 
-  /** Of the transaction that is open. */
+  /** The commands queued in the open transaction. */
   private final List<Step> queued = new ArrayList<>();
 
   private final int realPort;
@@ -54,7 +54,7 @@ final class Duel {
     return run(steps, resp3, true);
   }
 
-  /** As {@link #run(List, boolean)}, with the data that are there. */
+  /** Like {@link #run(List, boolean)}, without flushing the servers first. */
   Optional<Difference> goOn(List<Step> steps) {
     return run(steps, false, false);
   }
@@ -75,10 +75,7 @@ final class Duel {
     }
   }
 
-  /**
-   * A key may expire when one of them was asked for it and the other was not: they are looked at
-   * again.
-   */
+  /** Retries, because a key may expire between the queries to the two servers. */
   private Optional<Difference> data(int steps, Side real, Side ours) throws IOException {
     Optional<Difference> found = Optional.empty();
     for (int look = 0; look == 0 || (look < LOOKS_AT_DATA && found.isPresent()); look++) {

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * How commands of one family look: a resource with one line per command. Words are parted by
- * blanks: {@code ( a | b )} is one of several, {@code [ a ]} may be left out, {@code { a }} comes
- * once or up to four times, {@code { 500 a }} five hundred times, {@code <x>} is what {@link
- * Values#word} makes of it, and everything else is itself. A number and a star in front of a line
- * make it so much more likely; {@code ;} parts the commands of a line with several.
+ * Generates random commands from a resource with one template per line.
+ *
+ * <p>{@code ( a | b )} is a choice, {@code [ a ]} is optional, {@code { a }} repeats one to four
+ * times, {@code { 500 a }} 500 times, and {@code <x>} is a placeholder for {@link Values#word}. A
+ * leading {@code N *} weights a line, and {@code ;} separates commands.
  */
 final class Grammar {
 
@@ -29,7 +29,7 @@ final class Grammar {
 
   private Grammar() {}
 
-  /** Reads one, from beside this class. */
+  /** Loads a grammar from a resource in this package. */
   static Grammar of(String resource) {
     Grammar grammar = new Grammar();
     try (InputStream in = Grammar.class.getResourceAsStream(resource)) {

@@ -23,17 +23,11 @@ final class Judge {
     return accepted;
   }
 
-  /** Accepts a difference. */
   void accept(String reason) {
     accepted.merge(reason, 1, Integer::sum);
   }
 
-  /**
-   * Compares two replies.
-   *
-   * @param at index of the step
-   * @param queued what was queued, when the step is EXEC
-   */
+  /** Compares two replies to the step at index {@code at}. For EXEC, pass the queued commands. */
   Optional<Difference> compare(int at, Step step, byte[] real, byte[] ours, List<Step> queued) {
     if (Arrays.equals(real, ours)) {
       return Optional.empty();

@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 
-/** A connection to one of the servers, with requests as words and replies as bytes. */
+/** A minimal RESP client that returns replies as raw bytes. */
 final class Peer implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
@@ -73,7 +73,7 @@ final class Peer implements AutoCloseable {
     end += count;
   }
 
-  /** Whether something has come that was not received yet. */
+  /** Whether unread reply bytes have arrived. */
   boolean hasReply() throws IOException {
     return end > start || in.available() > 0;
   }

@@ -5,17 +5,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Replies as trees: a leaf is a text with its type in front, an aggregate a list. */
+/** Parses RESP replies into trees. A leaf is a string prefixed with its type character. */
 final class Replies {
 
-  /**
-   * An aggregate.
-   *
-   * @param type its first character
-   */
+  /** An array, set, map or push reply, with its RESP type character. */
   record Aggregate(char type, List<Object> items) {}
 
-  /** No value, in RESP2; nothing else begins with its letter. */
+  /** The RESP2 null. No other leaf starts with this letter. */
   private static final String NIL = "nil";
 
   private final String text;
@@ -57,11 +53,7 @@ final class Replies {
     return head;
   }
 
-  /**
-   * Where a reply ends.
-   *
-   * @return -1 if it is not complete
-   */
+  /** The offset after a reply; -1 if it is incomplete. */
   static int end(byte[] bytes, int from, int limit) {
     int line = from;
     while (line < limit && bytes[line] != '\n') {

@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * Two servers that are written to, killed and started again, over and over. Ours finds its settings
- * where CONFIG REWRITE has written them.
+ * Repeatedly writes to Redis and this server, kills and restarts both, and compares their data.
+ * Also checks that this server keeps the settings saved by CONFIG REWRITE.
  */
 final class RestartRun implements AutoCloseable {
 
   private static final int STEPS = 600;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** In which files the data are when the servers die. */
+  /** The persistence configuration at the time of the kill. */
   private enum Mode {
     COMMANDS("yes", "always", "yes"),
     COMMANDS_NOT_SYNCED("yes", "everysec", "yes"),
@@ -68,15 +68,10 @@ final class RestartRun implements AutoCloseable {
         ServerMain.class, ourFolder, ourFolder.resolve("redis.conf").toString());
   }
 
-  /**
-   * What was written.
-   *
-   * @param soon when keys expire that shall not outlive the servers
-   * @param difference what differed already
-   */
+  /** The outcome of the writes: when the short-lived keys expire, and any difference so far. */
   private record Written(long soon, Optional<Duel.Difference> difference) {}
 
-  /** What differs after a restart, or before; empty if nothing does. */
+  /** Returns a difference found before or after the restart, if any. */
   Optional<String> round(long seed) throws IOException {
     Mode mode = Mode.values()[Math.floorMod(seed, Mode.values().length)];
     String settings;
@@ -105,7 +100,7 @@ final class RestartRun implements AutoCloseable {
         .map(difference -> told(seed, mode, "after the restart", difference));
   }
 
-  /** Writes to both; all must be through before the first key expires, however slow they are. */
+  /** Writes to both, retrying with a longer margin if a key expired before the writes finished. */
   private Written write(long seed, Mode mode, Peer real, Peer ours) throws IOException {
     Duel duel = new Duel(redis.port(), server.port());
     for (long margin = 1_000; ; margin *= 2) {
@@ -144,7 +139,7 @@ final class RestartRun implements AutoCloseable {
             });
   }
 
-  /** What a dead process cannot do any more, and need not have done before by what it promises. */
+  /** Flushes data that the persistence mode does not promise to keep across a kill. */
   private static void beforeDeath(Peer peer, Mode mode) throws IOException {
     if (mode == Mode.DUMP) {
       peer.call("SAVE");
@@ -167,7 +162,7 @@ final class RestartRun implements AutoCloseable {
     return all.replaceAll(port, "") + new String(ours.call("ACL", "LIST"), ISO_8859_1);
   }
 
-  /** Kills both, and starts them when keys have expired that did not live long. */
+  /** Kills both servers, and restarts them after the short-lived keys have expired. */
   private void restart(Mode mode, long soon) throws IOException {
     server.close();
     redis.close();

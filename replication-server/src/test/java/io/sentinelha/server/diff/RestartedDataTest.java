@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Servers that were killed have at the next start the data that a real server has then. {@code
- * -Drestart.rounds} says how often that is tried, {@code -Drestart.seed} with which stream of
- * writes to begin; rounds of five seeds in a row have their data in different files.
+ * Checks that this server has the same data as Redis after a kill and restart. {@code
+ * -Drestart.rounds} sets the number of rounds and {@code -Drestart.seed} the first seed. Five
+ * consecutive seeds cover all persistence modes.
  */
 final class RestartedDataTest {
 
@@ -32,7 +32,7 @@ final class RestartedDataTest {
 
   @Test
   @NeedsRedis
-  void dataAreThoseOfARealServerAfterADeath() throws Exception {
+  void dataMatchesRedisAfterAKill() throws Exception {
     try (RestartRun run = new RestartRun(folder)) {
       for (long seed = SEED; seed < SEED + ROUNDS; seed++) {
         assertThat(round(run, seed)).isEmpty();
@@ -48,9 +48,9 @@ final class RestartedDataTest {
     }
   }
 
-  /** Whoever adds a command that writes, adds a line to a grammar, too. */
+  /** A new write command needs a line in a grammar. */
   @Test
-  void everyCommandThatWritesIsAmongThoseThatAreGenerated() {
+  void grammarsCoverEveryWriteCommand() {
     CommandTable table = new TestEngine(Families.all()).engine.commands();
     Set<String> missing = new TreeSet<>();
     table.all().stream()

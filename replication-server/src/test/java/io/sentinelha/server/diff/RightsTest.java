@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Users with all sorts of rights may do here what they may do on a real server, and a request has
- * the same keys. {@code -Ddiff.users} says how many users are tried.
+ * Compares ACL decisions and key extraction with redis-server for random users and requests. {@code
+ * -Ddiff.users} sets the number of users.
  */
 @NeedsRedis
 final class RightsTest {
@@ -38,7 +38,7 @@ final class RightsTest {
           .map(name -> Grammar.of(name + ".txt"))
           .toList();
 
-  /** A server, asked by somebody who may do everything, and by the user. */
+  /** Two connections to one server: an administrator and the user under test. */
   private record Asked(Peer admin, Peer user) {
 
     static Asked at(int port) throws IOException {
@@ -51,7 +51,7 @@ final class RightsTest {
   }
 
   @Test
-  void usersMayDoWhatTheyMayOnARealServer() throws Exception {
+  void permissionsMatchRedis() throws Exception {
     try (RealServer redis = RealServer.start(folder);
         DataServer server =
             DataServer.start(
@@ -79,7 +79,7 @@ final class RightsTest {
     List<String> keys = question(request, "command", "getkeysandflags");
     boolean same = ask(real.admin(), keys).equals(ask(ours.admin(), keys));
     if (request.get(0).startsWith("sort")) {
-      // Redis looks at BY and GET when the command runs, and DRYRUN knows nothing of it.
+      // Redis checks BY and GET only when SORT runs, not in ACL DRYRUN.
       same &= isDenied(ask(real.user(), request)) == isDenied(ask(ours.user(), request));
     } else {
       List<String> may = question(request, "acl", "dryrun", "u");
@@ -90,7 +90,7 @@ final class RightsTest {
     }
   }
 
-  /** Whether a request is refused to everybody: then it does not matter which keys it has. */
+  /** Whether a request is invalid for every user, so that its keys do not matter. */
   private static boolean isWrong(List<String> request, Asked server) throws IOException {
     return ask(server.admin(), request).startsWith("-ERR");
   }
@@ -103,7 +103,7 @@ final class RightsTest {
     return Stream.concat(Stream.of(before), request.stream()).toList();
   }
 
-  /** A user with rights to some keys and channels, sometimes in several selectors. */
+  /** Random rules for keys and channels, sometimes in several selectors. */
   private List<String> rules() {
     List<String> rules = new ArrayList<>(List.of("acl", "setuser", "u", "reset", "on", "nopass"));
     rules.addAll(selector());

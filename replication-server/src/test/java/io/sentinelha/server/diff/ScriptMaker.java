@@ -6,7 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Makes EVAL requests. In the forms, N stands for a number, S for a string and P for a pattern. */
+/**
+ * Generates EVAL requests. In templates, N stands for a number, S for a string and P for a pattern.
+ */
 final class ScriptMaker {
 
   private static final int DEPTH = 3;

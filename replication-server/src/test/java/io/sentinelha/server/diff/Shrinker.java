@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Takes steps out of a failing stream as long as it still fails. */
+/** Minimizes a failing command sequence by removing steps while it still fails. */
 final class Shrinker {
 
   private static final int MOST_RUNS = 400;
@@ -32,7 +32,7 @@ final class Shrinker {
     return left;
   }
 
-  /** Whether nobody waits for ever, and chance and time have the same outcome on both sides. */
+  /** Whether the sequence is deterministic and cannot block forever. */
   private static boolean isFair(List<Step> steps) {
     boolean queues = false;
     for (int i = 0; i < steps.size(); i++) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** One server of the two, with the clients that a stream has there. */
+/** The three connections that a comparison uses to one server: admin, main and blocking client. */
 final class Side implements AutoCloseable {
 
   private static final long POLL_NANOS = 200_000;
@@ -18,7 +18,6 @@ final class Side implements AutoCloseable {
   private final String waiterId;
   private boolean pending;
 
-  /** Opens the clients. */
   Side(int port, boolean resp3) throws IOException {
     admin = new Peer(port);
     main = new Peer(port);
@@ -42,7 +41,7 @@ final class Side implements AutoCloseable {
     return replies;
   }
 
-  /** Lets the second client send a command; returns when that has answered or waits. */
+  /** Sends a command on the blocking client; returns once it has replied or is blocked. */
   void sendToWait(Step step) throws IOException {
     waiter.send(List.of(step));
     pending = true;
@@ -56,7 +55,7 @@ final class Side implements AutoCloseable {
     return clients.contains("blocked_clients:1");
   }
 
-  /** What the second client was told, at the latest when its wait is ended now. */
+  /** Unblocks the blocking client if necessary and returns its reply. */
   byte[] endWait() throws IOException {
     if (!pending) {
       return new byte[] {'+', '\r', '\n'};

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One request of a stream.
+ * One request of a generated command sequence.
  *
- * @param client 0 for the one that sends most, 1 for the one that may block
- * @param words one character per byte; none for a short rest in which keys expire
+ * @param client 0 for the main client, 1 for the one that may block
+ * @param words one character per byte; empty for a short pause in which keys expire
  */
 record Step(int client, List<String> words) {
 

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
-/** Makes streams of commands from the grammars; the same seed makes the same stream. */
+/** Generates command sequences from the grammars, deterministically for a seed. */
 final class StreamMaker {
-  /** A spoilt time to live may be so short that it ends between the two servers' replies. */
+  /** A mutated TTL may be so short that the key expires between the two servers' replies. */
   private static final Pattern SHORT_LIFE =
       Pattern.compile(
           "(^pexpire \\S+|^psetex \\S+| px) [1-9]\\d{0,3}( |$)|(^expire \\S+|^setex \\S+| ex) [1-9]( |$)");
 
-  /** What two servers answer differently on purpose, so that data would differ afterwards. */
+  /** Commands that are never mutated, because the servers' data could legitimately diverge. */
   private static final Set<String> EXACT = Set.of("spop", "del", "set", "setex", "psetex", "getex");
 
   private final List<Grammar> small =
@@ -40,26 +40,21 @@ final class StreamMaker {
       List.of(Grammar.of("strings.txt"), Grammar.of("lists.txt"), Grammar.of("bitmaps.txt"));
   private final Grammar blocking = Grammar.of("blocking.txt");
 
-  /**
-   * A maker.
-   *
-   * @param more grammars beside the usual ones
-   */
+  /** Uses the given grammars in addition to the default ones. */
   StreamMaker(String... more) {
     for (String resource : more) {
       small.add(Grammar.of(resource));
     }
   }
 
-  /** So many steps or a few more. */
+  /** Generates at least {@code count} steps. */
   List<Step> make(long seed, int count) {
     return make(seed, count, 0);
   }
 
   /**
-   * As {@link #make(long, int)}.
-   *
-   * @param soon when keys expire that shall do so soon, in milliseconds since 1970
+   * Like {@link #make(long, int)}. {@code soon} is the Unix time in ms when short-lived keys
+   * expire.
    */
   List<Step> make(long seed, int count, long soon) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -128,7 +123,7 @@ final class StreamMaker {
     }
   }
 
-  /** Makes a wrong command of a right one, most of the time. */
+  /** Mutates a valid command, usually into an invalid one. */
   private static void spoil(List<String> words, Values values, SplittableRandom random) {
     int at = 1 + random.nextInt(words.size());
     switch (random.nextInt(4)) {
@@ -153,11 +148,11 @@ final class StreamMaker {
     }
   }
 
-  /** A command of a family whose replies have one order, from inside a script; or a computation. */
+  /** Adds a script that runs a command with a deterministic reply, and one that only computes. */
   private void script(List<Step> steps, Values values, SplittableRandom random) {
     for (List<String> words : commands(one(scripted, random).make(values, random))) {
       List<String> wrapped = ScriptMaker.around(words, random);
-      // What may differ in OBJECT is known by the name of the command.
+      // OBJECT is not wrapped, because its tolerated differences are recognized by command name.
       steps.add(new Step(0, words.get(0).equals("object") ? words : wrapped));
     }
     steps.add(new Step(0, ScriptMaker.computation(random)));

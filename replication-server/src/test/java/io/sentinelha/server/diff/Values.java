@@ -3,7 +3,7 @@ package io.sentinelha.server.diff;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Random words of all kinds that commands take, edges more often than the rest. */
+/** Generates random command arguments, with a bias towards edge cases. */
 final class Values {
 
   private static final String KEY_KINDS = "tnhlszoebyg";
@@ -109,14 +109,10 @@ final class Values {
   private final RandomGenerator random;
   private final long soon;
 
-  /** How many ids of entries were made, so that later ones are mostly greater. */
+  /** A counter that makes generated stream IDs mostly increasing. */
   private int ids;
 
-  /**
-   * Words.
-   *
-   * @param soon what {@code soon} stands for
-   */
+  /** {@code soon} is the value of the placeholder of that name. */
   Values(RandomGenerator random, long soon) {
     this.random = random;
     this.soon = soon;
@@ -130,7 +126,7 @@ final class Values {
     return of[random.nextInt(of.length)];
   }
 
-  /** A key of a kind; sometimes of another, but for {@code x}, whose scores must stay equal. */
+  /** A key of one type, or sometimes another. Never for {@code x}, whose scores must stay equal. */
   private String key(char kind) {
     boolean other = kind != 'x' && random.nextInt(25) == 0;
     char told = other ? KEY_KINDS.charAt(random.nextInt(KEY_KINDS.length())) : kind;

@@ -1,10 +1,9 @@
 /**
- * The differential tester: streams of generated commands, sent to a real server and to ours, whose
- * replies and final data must be equal byte for byte. {@code make diff} runs it for long.
+ * Differential tests: generated commands go to Redis and to this server, and the replies and final
+ * data must match byte for byte. {@code make diff} runs a long session.
  *
- * <p>What is generated stands in the grammars among the resources; {@link
- * io.sentinelha.server.diff.Grammar} says how they read. Where replies may differ, and why, says
- * {@link io.sentinelha.server.diff.Accepted}.
+ * <p>{@link io.sentinelha.server.diff.Grammar} describes the generator's templates, and {@link
+ * io.sentinelha.server.diff.Accepted} the tolerated differences.
  */
 @NullMarked
 package io.sentinelha.server.diff;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Functions can be called here, and reach those who follow us as the master has them. */
+/** Tests that function libraries can be called, and survive replication and the AOF. */
 @NeedsRedis
 final class FunctionsTest {
 
@@ -45,7 +45,7 @@ final class FunctionsTest {
     assertThat(master.line("FUNCTION DELETE gone")).isEqualTo("+OK\r\n");
   }
 
-  /** A real server that follows has what the master has, and can call it. */
+  /** Asserts that a Redis replica of this server has the master's libraries and can call them. */
   private void assertInherited(Node ours) throws Exception {
     assertThat(ours.line("FCALL fixed 0")).isEqualTo("$3\r\nnew\r\n");
     try (Node heir = Node.real(folder.resolve("heir"))) {
@@ -57,7 +57,7 @@ final class FunctionsTest {
   }
 
   @Test
-  void whatChangesAfterTheFullSyncIsInherited() throws Exception {
+  void libraryChangesAfterTheFullSyncAreReplicated() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"))) {
       ours.follow(master).caughtUpWith(master);
       change();
@@ -70,7 +70,7 @@ final class FunctionsTest {
 
   @ParameterizedTest
   @CsvSource({"FUNCTION DELETE gone,REPLACE", "PING,FLUSH", "FUNCTION FLUSH SYNC,APPEND"})
-  void restoredLibrariesAreInherited(String before, String policy) throws Exception {
+  void restoredLibrariesAreReplicated(String before, String policy) throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"));
         Node other = Node.real(folder.resolve("other"))) {
       ours.follow(master).caughtUpWith(master);
@@ -88,7 +88,7 @@ final class FunctionsTest {
 
   @ParameterizedTest
   @CsvSource({"yes,false", "yes,true", "no,false", "no,true"})
-  void theAppendOnlyFileHasThem(String preamble, boolean rewritten) throws Exception {
+  void librariesSurviveInTheAof(String preamble, boolean rewritten) throws Exception {
     Path files = folder.resolve("ours");
     String[] directives = {"--appendonly", "yes", "--aof-use-rdb-preamble", preamble};
     try (Node ours = Node.ours(files, directives)) {
@@ -116,7 +116,7 @@ final class FunctionsTest {
   }
 
   @Test
-  void whatAClientLoadsHereRunsOnRedis() throws Exception {
+  void librariesLoadedHereRunOnRedis() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"))) {
       load(ours, "fixed", "new");
       String dump = ours.line("FUNCTION DUMP");

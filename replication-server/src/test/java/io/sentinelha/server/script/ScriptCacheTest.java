@@ -28,7 +28,7 @@ final class ScriptCacheTest {
   }
 
   @Test
-  void aScriptThatRestedIsCompiledAgain() {
+  void unusedScriptIsRecompiled() {
     String sha = cache.evaluate("return 'first'").name();
     evaluateOthers(ScriptCache.COMPILED_BYTES, () -> {});
 
@@ -45,7 +45,7 @@ final class ScriptCacheTest {
   }
 
   @Test
-  void onlyWhatCameByEvalAloneIsForgotten() {
+  void onlyScriptsSentByEvalAloneAreEvicted() {
     String evaluated = cache.evaluate("return 'evaluated'").name();
     String both = cache.evaluate("return 'both'").name();
     cache.load("return 'both'");

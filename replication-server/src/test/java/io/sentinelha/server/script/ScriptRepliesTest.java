@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The language and its libraries, script by script beside redis-server. */
+/** Compares the replies to Lua scripts with those of redis-server. */
 @NeedsRedis
 final class ScriptRepliesTest {
 
@@ -66,8 +66,7 @@ final class ScriptRepliesTest {
       local function f() table.sort({1, 2}, f) end f()              | stack overflow
       return tostring(setmetatable({}, {__tostring = tostring}))    | stack overflow
       """)
-  void whatWouldExhaustTheServerIsAnErrorOfTheScript(String script, String error)
-      throws IOException {
+  void resourceExhaustionIsAScriptError(String script, String error) throws IOException {
     assertThat(ours.call("EVAL", script, "0")).startsWith("-ERR").contains(error);
     assertThat(ours.call("EVAL", "return 1", "0")).isEqualTo(":1\r\n");
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Scripts together with replicas, files, limits and other clients. */
+/** Tests how scripts interact with replicas, the AOF, limits and other clients. */
 final class ScriptsAtWorkTest {
 
   private static final String WRITE = "return redis.call('incr', 'n')";
@@ -101,7 +101,7 @@ final class ScriptsAtWorkTest {
   }
 
   @Test
-  void halfAScriptIsNeitherKilledNorSaved() throws Exception {
+  void partlyRunScriptIsNeitherKilledNorSaved() throws Exception {
     try (Node ours = Node.ours(folder, "--appendonly", "yes", "--lua-time-limit", "1");
         RawClient caller = new RawClient(ours.port())) {
       Node.until(() -> ours.line("SET whole 1").startsWith("+"));
@@ -124,7 +124,7 @@ final class ScriptsAtWorkTest {
     "ACL SETUSER default resetkeys, -ERR The user executing",
     "CONFIG SET sync-replicas 1 sync-replicas-timeout 10, -UNCONFIRMED"
   })
-  void whatStopsAWriteStopsAScriptsWrite(String order, String refusal) throws Exception {
+  void writeGuardsApplyToScripts(String order, String refusal) throws Exception {
     try (Node ours = Node.ours(folder)) {
       assertThat(ours.call("EVAL", WRITE, "0")).isEqualTo(":1\r\n");
       assertThat(ours.line(order)).isEqualTo("+OK\r\n");
@@ -175,7 +175,7 @@ final class ScriptsAtWorkTest {
 
   @Test
   @NeedsRedis
-  void aSlowScriptSeesAReplicaGo() throws Exception {
+  void slowScriptNoticesAReplicaDisconnecting() throws Exception {
     String waits = "while not redis.call('info', 'replication'):find('connected_slaves:0') do end";
     try (Node ours = Node.ours(folder.resolve("ours"), "--lua-time-limit", "1");
         Node real = Node.real(folder.resolve("real"));

@@ -65,7 +65,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  void holdsWhatAMapHolds(long seed) {
+  void matchesAHashMapUnderRandomOperations(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Map<String, String> model = new HashMap<>();
     for (int i = 0; i < 200_000; i++) {
@@ -86,7 +86,7 @@ final class BucketTableTest {
   }
 
   @Test
-  void growsAndGivesBack() {
+  void releasesMemoryAfterKeysAreRemoved() {
     long empty = table.memory();
     for (int i = 0; i < 100_000; i++) {
       put("key:" + i, "v", Items.NEVER);
@@ -103,7 +103,7 @@ final class BucketTableTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   @Slow
-  void aScanMissesNothingThatWasThereAllTheTime(long seed) {
+  void scanReturnsEveryKeyPresentThroughout(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Set<String> stable = new HashSet<>();
     int size = 1 + random.nextInt(5_000);
@@ -117,7 +117,7 @@ final class BucketTableTest {
     long cursor = 0;
     do {
       cursor = table.scan(cursor, item -> seen.add(key(item)));
-      // Other keys come and go in masses, so that the table splits and joins under the scan.
+      // Many other keys are added and removed, so that segments split and merge during the scan.
       for (int i = 0; i < 100; i++) {
         if (growing) {
           put("other:" + others++, "v", Items.NEVER);
@@ -133,7 +133,7 @@ final class BucketTableTest {
   }
 
   @Test
-  void aScanOfATableAtRestGivesEveryItemOnce() {
+  void scanOfAnUnchangedTableReturnsEachKeyOnce() {
     for (int i = 0; i < 3_000; i++) {
       put("key:" + i, "v", Items.NEVER);
     }
@@ -146,7 +146,7 @@ final class BucketTableTest {
   }
 
   @Test
-  void anyCursorIsAnswered() {
+  void scanAcceptsAnyCursor() {
     for (int i = 0; i < 3_000; i++) {
       put("key:" + i, "v", Items.NEVER);
     }
@@ -158,7 +158,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void aSnapshotShowsTheMomentInWhichItBegan(long seed) {
+  void snapshotIsPointInTime(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (int i = 0; i < 5_000; i++) {
       put("k" + random.nextInt(8_000), "before", Items.NEVER);
@@ -183,7 +183,7 @@ final class BucketTableTest {
     assertThat(taken.read).containsExactlyInAnyOrderElementsOf(expected);
   }
 
-  /** What a snapshot takes, and reads a batch at a time, later. */
+  /** Collects the items of a snapshot and reads them later, in batches. */
   private static final class Taken implements Consumer<Object> {
     private final List<String> read = new ArrayList<>();
     private final List<Object> waiting = new ArrayList<>();
@@ -217,7 +217,7 @@ final class BucketTableTest {
   }
 
   @Test
-  void whatHasExpiredIsFoundAndNothingElse() {
+  void expiryScanFindsOnlyExpiredKeys() {
     for (int i = 0; i < 10_000; i++) {
       put("k" + i, "v", i % 10 == 0 ? Items.NEVER : 1_000 + i);
     }
@@ -254,7 +254,7 @@ final class BucketTableTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 700, 50_000, Long.MAX_VALUE})
-  void aTableThatExpectsAnyNumberOfItemsTakesWhatComes(long expected) {
+  void presizingWithAnyCountIsSafe(long expected) {
     table.expect(expected);
     Map<String, String> model = new TreeMap<>();
     for (int i = 0; i < 30_000; i++) {
@@ -271,7 +271,7 @@ final class BucketTableTest {
   }
 
   @Test
-  void aTableWithItemsKeepsThemWhateverItExpects() {
+  void presizingKeepsExistingItems() {
     put("a", "1", Items.NEVER);
     table.expect(1 << 20);
     assertThat(content()).containsExactly(Map.entry("a", "1"));

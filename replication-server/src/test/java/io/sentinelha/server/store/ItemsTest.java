@@ -41,7 +41,7 @@ final class ItemsTest {
 
   @ParameterizedTest
   @CsvSource({"0", "4990", "5000", "6000"})
-  void whatIsFrozenStaysWhileTheStringGoesOn(int at) {
+  void frozenStringIgnoresLaterWrites(int at) {
     LongString string = new LongString("x".repeat(5000).getBytes(UTF_8));
     Value frozen = string.frozen();
     string.write(at, Slice.of("new".getBytes(UTF_8)));

@@ -18,7 +18,7 @@ final class KeyBatchTest {
           SipHash.seeded(new SplittableRandom(1)), new Pages(), new Forms(new SplittableRandom(1)));
 
   @Test
-  void theSlotThatIsTouchedIsNearlyAlwaysTheRightOne() {
+  void prefetchUsuallyPredictsTheRightSlot() {
     for (int i = 0; i < KEYS; i++) {
       byte[] key = key(i);
       keys.find(key, 0, key.length);
@@ -37,7 +37,7 @@ final class KeyBatchTest {
   }
 
   @Test
-  void aBatchBeginsAnewWhenItWasTouched() {
+  void prefetchClearsTheBatch() {
     KeyBatch batch = new KeyBatch();
     byte[] key = key(1);
     for (int i = 0; i < KeyBatch.MOST; i++) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the arena promises: memory follows the data, and moving or packing changes nothing. */
+/** Checks that arena memory tracks the dataset, and that moving or packing preserves values. */
 final class KeyspaceMemoryTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private final Pages pages = new Pages();
@@ -63,7 +63,7 @@ final class KeyspaceMemoryTest {
   }
 
   @Test
-  void memoryFollowsTheDataWhenLengthsChangeAndKeysGo() {
+  void memoryTracksResizedAndDeletedKeys() {
     for (int length : new int[] {300, 1_000, 150, 600}) {
       IntStream.range(0, 50_000).forEach(key -> set(key, length));
       assertThat(held()).isBetween(50_000L * length, 53_000L * length + (3 << 20));

@@ -15,33 +15,33 @@ final class LongStringTest {
   private final LongString string = new LongString(OLD.clone());
 
   @Test
-  void aTextOfAboutTheSameLengthIsWrittenOverTheOld() {
+  void similarLengthIsOverwrittenInPlace() {
     assertThat(string.overwrite(NEW, 0, NEW.length)).isTrue();
     assertThat(string.slice().toArray()).isEqualTo(NEW);
     assertThat(string.size()).isEqualTo(NEW.length);
   }
 
   @Test
-  void oneThatIsLongerOrMuchShorterIsNot() {
+  void longerOrMuchShorterIsNotOverwrittenInPlace() {
     assertThat(string.overwrite(new byte[10_001], 0, 10_001)).isFalse();
     assertThat(string.overwrite(NEW, 0, 4_999)).isFalse();
     assertThat(string.slice().toArray()).isEqualTo(OLD);
   }
 
   @Test
-  void whatASnapshotHasIsNeverWrittenOver() {
+  void arraySharedWithASnapshotIsNotOverwritten() {
     LongString frozen = (LongString) string.frozen();
 
     assertThat(string.overwrite(NEW, 0, NEW.length)).isFalse();
     assertThat(frozen.overwrite(NEW, 0, NEW.length)).isFalse();
 
-    string.write(0, Slice.of(NEW)); // Takes an array of its own.
+    string.write(0, Slice.of(NEW)); // Copies the shared array.
     assertThat(string.overwrite(NEW, 0, NEW.length)).isTrue();
     assertThat(frozen.slice().toArray()).isEqualTo(OLD);
   }
 
   @Test
-  void theRestOfALongerTextNeverComesBack() {
+  void gapIsZeroedAfterAShorterOverwrite() {
     string.overwrite(NEW, 0, NEW.length);
     string.write(9_500, new Slice(NEW, 0, 1));
     assertThat(Arrays.copyOfRange(string.slice().toArray(), 9_000, 9_500)).containsOnly(0);

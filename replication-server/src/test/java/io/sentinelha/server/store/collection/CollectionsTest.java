@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Random changes of a collection and of a JDK collection give the same content; twins that were
- * taken on the way keep theirs.
+ * Applies random operations to each collection type and to a JDK collection, and compares them.
+ * Snapshots taken along the way must not change.
  */
 final class CollectionsTest {
 
@@ -308,7 +308,7 @@ final class CollectionsTest {
 
   @Test
   @Slow
-  void scanningSeesWhatStays() {
+  void scanReturnsEveryFieldPresentThroughout() {
     HashValue hash = new HashValue(forms);
     for (int i = 0; i < 20_000; i++) {
       hash.put(slice("stays" + i), slice("1"));
@@ -329,7 +329,7 @@ final class CollectionsTest {
   }
 
   @Test
-  void rowsOfFilesAreCheckedByteByByte() {
+  void corruptListpacksAreRejectedCleanly() {
     ListValue list = new ListValue(forms);
     list.push(true, slice("abc"));
     list.push(true, slice("12345"));

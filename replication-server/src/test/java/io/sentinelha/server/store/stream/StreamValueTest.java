@@ -78,7 +78,7 @@ final class StreamValueTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5})
-  void aStreamHoldsWhatASortedMapHoldsAndAFrozenOneStaysAsItWas(long seed) {
+  void matchesASortedMapAndSnapshotsDoNotChange(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     StreamValue frozen = new StreamValue();
     String asItWas = "";

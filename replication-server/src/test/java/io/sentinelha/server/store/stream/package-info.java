@@ -1,4 +1,4 @@
-/** Streams against plain maps. */
+/** Tests of streams against a JDK map as the model. */
 @NullMarked
 package io.sentinelha.server.store.stream;
 
