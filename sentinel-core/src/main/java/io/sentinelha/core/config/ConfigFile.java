@@ -1,25 +1,8 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.config.SaveResult.Failed;
+import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directives;
-import io.sentinelha.core.config.directives.Expansion;
-import io.sentinelha.core.config.directives.Interpretation;
-import io.sentinelha.core.config.directives.ServerDirective;
-import io.sentinelha.core.config.directives.Statement;
-import io.sentinelha.core.config.directives.ThisMachine;
-import io.sentinelha.core.config.directives.UserDirective;
-import io.sentinelha.core.config.reading.ConfigReader;
-import io.sentinelha.core.config.reading.Interpreter;
-import io.sentinelha.core.config.reading.Overlay;
-import io.sentinelha.core.config.reading.SideFile;
-import io.sentinelha.core.config.reading.SideFileFormat;
-import io.sentinelha.core.config.reading.Sources;
-import io.sentinelha.core.config.saving.Difference;
-import io.sentinelha.core.config.saving.Normal;
-import io.sentinelha.core.config.saving.Reserve;
-import io.sentinelha.core.config.saving.Rewriter;
-import io.sentinelha.core.config.saving.StateLines;
-import io.sentinelha.core.config.saving.StateWriter;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.Step;
@@ -79,10 +62,10 @@ public final class ConfigFile {
   private byte[] sideContent = new byte[0];
   private boolean isClean;
 
-  private ConfigFile(Sources sources, ConfigReader.Loaded loaded) {
+  private ConfigFile(Sources sources, ConfigReader.Loaded loaded, Supplier<String> newId) {
     this.sources = sources;
     this.disk = new StateWriter(sources.files());
-    this.config = loaded.config();
+    this.config = SentinelConfig.of(loaded.result(), newId);
     this.lines = loaded.lines();
     this.lastGood = serverLines(lines, sources.expand(lines).statements());
     this.server = new LinkedHashMap<>(loaded.server());
@@ -104,14 +87,14 @@ public final class ConfigFile {
   static ConfigFile open(ConfigSource source, Supplier<String> newId, FileOps files)
       throws ConfigException {
     Sources sources = Sources.open(source, files);
-    ConfigReader.Loaded loaded = new ConfigReader(sources).read(newId, false);
+    ConfigReader.Loaded loaded = new ConfigReader(sources).read(false);
     try {
       requireWritable(sources);
       tellOfLink(sources);
     } catch (IOException e) {
       throw ConfigException.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
     }
-    return new ConfigFile(sources, loaded);
+    return new ConfigFile(sources, loaded, newId);
   }
 
   private static void requireWritable(Sources sources) throws ConfigException, IOException {
@@ -213,8 +196,8 @@ public final class ConfigFile {
 
   private static void requireSettable(String name) {
     boolean settable =
-        name.equals(UserDirective.NAME)
-            || Directives.server(name).filter(ServerDirective::saysOneThing).isPresent();
+        name.equals(Directive.USER)
+            || Directives.server(name).filter(Directive::isSingleValued).isPresent();
     if (!settable) {
       throw new IllegalArgumentException("not a server directive of one line: " + name);
     }

@@ -1,7 +1,5 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.reading.Sources;
-import io.sentinelha.core.config.saving.StateWriter;
 import io.sentinelha.resp.file.AtomicFile;
 import io.sentinelha.resp.file.AtomicFile.StepFailed;
 import java.io.IOException;

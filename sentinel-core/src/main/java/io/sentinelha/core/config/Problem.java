@@ -1,6 +1,7 @@
 package io.sentinelha.core.config;
 
 import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.resp.lines.BadValue;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,7 @@ public record Problem(
     String rule,
     Optional<String> value) {
 
-  public static final String HIDDEN = "(hidden)";
+  public static final String HIDDEN = BadValue.HIDDEN;
 
   public static Problem ofFile(String file, String rule) {
     return new Problem(Origin.file(file), "", Optional.empty(), rule, Optional.empty());

@@ -1,7 +1,5 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.reading.ConfigReader;
-import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.resp.file.FileOps;
 import java.util.List;
@@ -53,7 +51,7 @@ public record SentinelConfig(
    */
   public static SentinelConfig read(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return new ConfigReader(Sources.open(source, FileOps.DISK)).read(newId, false).config();
+    return of(new ConfigReader(Sources.open(source, FileOps.DISK)).read(false).result(), newId);
   }
 
   /**
@@ -62,6 +60,18 @@ public record SentinelConfig(
    */
   public static SentinelConfig readElsewhere(ConfigSource source, Supplier<String> newId)
       throws ConfigException {
-    return new ConfigReader(Sources.open(source, FileOps.DISK)).read(newId, true).config();
+    return of(new ConfigReader(Sources.open(source, FileOps.DISK)).read(true).result(), newId);
+  }
+
+  static SentinelConfig of(Interpretation result, Supplier<String> newId) {
+    return new SentinelConfig(
+        result.server.freeze(),
+        result.server.defaultUser(),
+        result.state.freeze(result.state.myId.orElseGet(newId)),
+        result.state.myId.isEmpty(),
+        result.state.denyScriptsReconfig,
+        result.warnings,
+        result.withoutEffect.stream().map(line -> new Mention(line.origin(), line.name())).toList(),
+        result.origins);
   }
 }

@@ -2,7 +2,6 @@ package io.sentinelha.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sentinelha.core.config.reading.CommandLine;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,6 +1,5 @@
 package io.sentinelha.core.config;
 
-import io.sentinelha.core.config.saving.StateLines;
 import io.sentinelha.core.engine.Credentials;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.DurableState.Peer;

@@ -1,14 +1,17 @@
 package io.sentinelha.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.sentinelha.core.config.directives.Directive;
 import io.sentinelha.core.config.directives.Directive.Effect;
 import io.sentinelha.core.config.directives.Directive.Scope;
 import io.sentinelha.core.config.directives.DirectiveTables;
 import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.testkit.NeedsRedis;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -66,6 +69,27 @@ class DirectivesTest {
     assertThat(spelled.state()).isEqualTo(plain.state());
     assertThat(spelled.server()).isEqualTo(plain.server());
     assertThat(spelled.denyScriptsReconfig()).isEqualTo(plain.denyScriptsReconfig());
+  }
+
+  /** The table and the code that applies it are separate, so a new row could lack its code. */
+  @Test
+  void everyDirectiveInTheTableIsApplied() {
+    for (Scope scope : Scope.values()) {
+      for (Directive directive : Directives.of(scope)) {
+        Draft draft =
+            switch (scope) {
+              case SERVER -> new ServerDraft(folder);
+              case SENTINEL -> new StateDraft();
+              case PRIMARY ->
+                  new PrimaryDraft("orders", new Endpoint("127.0.0.1", 6379), 1, folder);
+            };
+        Arguments ones = Arguments.ofText(Collections.nCopies(directive.minArguments(), "1"));
+
+        assertThat(catchThrowable(() -> draft.apply(directive, ones)) instanceof RuntimeException)
+            .as(directive.name())
+            .isFalse();
+      }
+    }
   }
 
   @Test

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sentinelha.core.config.SaveResult.Failed;
-import io.sentinelha.core.config.reading.ConfigReader;
-import io.sentinelha.core.config.reading.Sources;
 import io.sentinelha.core.engine.DurableState;
 import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.core.engine.Guard;
@@ -134,9 +132,9 @@ class SaveTest {
 
     List<Problem> warnings =
         new ConfigReader(Sources.open(home.source(), new FailingFileOps(() -> {}).readOnly()))
-            .read(() -> ID, false)
-            .config()
-            .warnings();
+            .read(false)
+            .result()
+            .warnings;
 
     assertThat(warnings)
         .singleElement()

@@ -1,9 +1,9 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
-import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.cluster.Finding.Weight;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.resp.lines.BadValue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -149,7 +149,7 @@ public final class ClusterCheck {
 
   private void missing() {
     for (ClusterKey<?> key : draft.missing()) {
-      boolean always = key.search().isEmpty() && key.isRequired();
+      boolean always = key.search().isEmpty() && key.directive().required();
       String search = draft.get(ClusterKeys.DISCOVERY).word();
       String why = always ? "in a cluster" : "with cluster.discovery " + search;
       String reason =
@@ -157,7 +157,7 @@ public final class ClusterCheck {
               ? " (more than half of all members that there will be, so that no two parts of them"
                   + " found a cluster each)"
               : "";
-      String line = "'" + key.name() + " " + key.form() + "'";
+      String line = "'" + key.directive().form() + "'";
       String rule =
           "must be given " + why + reason + ": add " + line + ", or set " + Variables.nameOf(key);
       found.add(new Finding(Weight.ERROR_HERE, key.name(), rule, Optional.empty()));

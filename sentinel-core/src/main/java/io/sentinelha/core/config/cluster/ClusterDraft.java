@@ -1,10 +1,8 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.BusPorts;
-import io.sentinelha.core.cluster.ClusterSettings;
-import io.sentinelha.core.config.BadValue;
 import io.sentinelha.quorum.roster.NodeName;
-import java.nio.file.Path;
+import io.sentinelha.resp.lines.BadValue;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +35,7 @@ public final class ClusterDraft {
   private void take(ClusterKey<?> key, String text) throws BadValue {
     unreadable.add(key.name());
     boolean isEmpty = text.replace(',', ' ').isBlank();
-    if (isEmpty && (key.isRequired() || !key.standard().isEmpty())) {
+    if (isEmpty && (key.directive().required() || !key.directive().standard().isEmpty())) {
       throw new BadValue("must not be empty");
     }
     if (!isEmpty) {
@@ -69,7 +67,7 @@ public final class ClusterDraft {
 
   /** The configured value or the default; empty if there is neither. */
   <T> Optional<T> find(ClusterKey<T> key) {
-    String text = texts.getOrDefault(key.name(), key.standard());
+    String text = texts.getOrDefault(key.name(), key.directive().standard());
     try {
       return text.isEmpty() ? Optional.empty() : Optional.of(key.reading().read(text));
     } catch (BadValue e) {
@@ -87,7 +85,8 @@ public final class ClusterDraft {
     return ClusterKeys.ALL.stream()
         .filter(key -> !says(key) && !isUnreadable(key))
         .filter(key -> key.search().isEmpty() || key.search().equals(search.word()))
-        .filter(key -> key.isRequired() || (key.is(ClusterKeys.BOOTSTRAP) && search.isOpen()))
+        .filter(
+            key -> key.directive().required() || (key.is(ClusterKeys.BOOTSTRAP) && search.isOpen()))
         .toList();
   }
 
@@ -124,31 +123,5 @@ public final class ClusterDraft {
 
   int safeMinVoters() {
     return get(ClusterKeys.DISCOVERY) == Search.MANUAL ? 1 : 2;
-  }
-
-  /**
-   * Builds the settings.
-   *
-   * @param directory the base of relative paths
-   * @return empty if no cluster is configured or a required directive is missing, which is allowed
-   *     when checking a file for another host
-   */
-  public Optional<ClusterSettings> settings(Path directory) {
-    if (!isOn() || !missing().isEmpty()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new ClusterSettings(
-            get(ClusterKeys.NODE),
-            get(ClusterKeys.NAME),
-            get(ClusterKeys.SECRET),
-            ports(),
-            Discoveries.of(this, directory),
-            get(ClusterKeys.RETRY),
-            find(ClusterKeys.BOOTSTRAP).orElseGet(this::safeBootstrap),
-            find(ClusterKeys.MIN_VOTERS).orElseGet(this::safeMinVoters),
-            get(ClusterKeys.AUTOHEAL),
-            get(ClusterKeys.AUTOCLEAN),
-            get(ClusterKeys.AUTOCLEAN_LEAST)));
   }
 }

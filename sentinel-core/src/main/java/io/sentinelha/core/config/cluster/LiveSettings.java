@@ -1,7 +1,7 @@
 package io.sentinelha.core.config.cluster;
 
 import io.sentinelha.core.cluster.ClusterSettings;
-import io.sentinelha.core.config.BadValue;
+import io.sentinelha.resp.lines.BadValue;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +73,7 @@ public final class LiveSettings {
     all.replaceAll(values::getOrDefault);
     for (ClusterKey<?> key : ALL) {
       try {
-        draft.say(key, all.getOrDefault(key.name(), key.standard()));
+        draft.say(key, all.getOrDefault(key.name(), key.directive().standard()));
       } catch (BadValue e) {
         throw new IllegalArgumentException(key.name() + " " + e.rule(), e);
       }

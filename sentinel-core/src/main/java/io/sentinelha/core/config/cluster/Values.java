@@ -1,10 +1,10 @@
 package io.sentinelha.core.config.cluster;
 
-import io.sentinelha.core.config.BadValue;
 import io.sentinelha.core.config.cluster.ClusterKey.Reading;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import io.sentinelha.quorum.roster.NodeName;
+import io.sentinelha.resp.lines.BadValue;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;

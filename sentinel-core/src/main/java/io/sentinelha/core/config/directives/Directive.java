@@ -3,109 +3,100 @@ package io.sentinelha.core.config.directives;
 import java.util.List;
 
 /**
- * What is known of one directive.
+ * The definition of a supervisor directive: one row of {@code directives.txt}.
  *
- * @param name in lower case, without the word {@code sentinel}
- * @param arguments their form, such as {@code <ms>}; for {@link Scope#PRIMARY} without the name of
- *     the primary, which always comes first; empty for none
- * @param standard the value without the directive; empty when there is none
- * @param summary one line, without a full stop
- * @param aliases other names that mean the same; accepted, never written
- * @param secret whether values must not be shown
+ * @param name in lower case, without the {@code sentinel} prefix
+ * @param arguments their syntax, such as {@code <ms>}, without the master's name
+ * @param standard the default value; empty if there is none
+ * @param aliases other accepted names, which are never written
+ * @param secret whether values must not appear in messages
+ * @param list whether all arguments may be given in one pair of quotes, as Redis allows
+ * @param required whether a cluster, or the discovery method in the name, needs it
  */
 public record Directive(
     String name,
     Scope scope,
     Effect effect,
+    Shape shape,
     String arguments,
+    int minArguments,
+    int maxArguments,
     String standard,
     String summary,
     List<String> aliases,
-    boolean secret) {
+    boolean secret,
+    boolean list,
+    boolean required) {
 
-  /** What a directive is about. */
+  public static final String MONITOR = "monitor";
+  public static final String USER = "user";
+
+  /** What a directive configures. */
   public enum Scope {
-    /** The process; the directive is the first word of its line. */
+    /** The process: {@code <directive> ...}. */
     SERVER,
-    /** This supervisor, whatever it watches: {@code sentinel <name> ...}. */
+    /** The supervisor as a whole: {@code sentinel <directive> ...}. */
     SENTINEL,
-    /** One watched primary: {@code sentinel <name> <primary> ...}. */
+    /** One monitored master: {@code sentinel <directive> <master> ...}. */
     PRIMARY
   }
 
-  /** What a directive does here. */
+  /** How a directive relates to Redis Sentinel. */
   public enum Effect {
-    /** What it does in Redis Sentinel. */
     LIKE_REDIS,
-    /** Something that Redis Sentinel cannot do; it refuses the directive. */
+    /** An extension, which Redis Sentinel rejects. */
     OWN,
-    /** Nothing: it is for a data server. Accepted, kept and written back. */
+    /** A data server directive, which is accepted and preserved but ignored. */
     NONE,
-    /** Refused unless it says what holds anyway, because ignoring it would be unsafe. */
+    /** Rejected, because ignoring it would be unsafe. */
     REFUSED
   }
 
-  public Directive {
-    aliases = List.copyOf(aliases);
+  /** How a {@code sentinel} directive is saved. */
+  public enum Shape {
+    /** Always as one line. */
+    ALWAYS,
+    /** As one line, which is not added for the default value. */
+    UNLESS_STANDARD,
+    /** As one line per value. */
+    MANY,
+    /** Never: the operator's line stays as it is. */
+    NEVER
   }
 
-  static Directive server(String name, String arguments, String standard, String summary) {
-    return new Directive(
-        name, Scope.SERVER, Effect.LIKE_REDIS, arguments, standard, summary, List.of(), false);
-  }
-
-  static Directive sentinel(String name, String arguments, String standard, String summary) {
-    return new Directive(
-        name, Scope.SENTINEL, Effect.LIKE_REDIS, arguments, standard, summary, List.of(), false);
-  }
-
-  static Directive primary(String name, String arguments, String standard, String summary) {
-    return new Directive(
-        name, Scope.PRIMARY, Effect.LIKE_REDIS, arguments, standard, summary, List.of(), false);
-  }
-
-  Directive own() {
-    return with(Effect.OWN, aliases, secret);
-  }
-
-  Directive refused() {
-    return with(Effect.REFUSED, aliases, secret);
-  }
-
-  Directive hidden() {
-    return with(effect, aliases, true);
-  }
-
-  Directive alias(String alias) {
-    return with(effect, List.of(alias), secret);
-  }
-
-  /** A server directive that takes one argument. */
-  ServerDirective to(ServerDirective.Effect action) {
-    return to(1, 1, action);
-  }
-
-  ServerDirective to(int least, int most, ServerDirective.Effect action) {
-    return new ServerDirective(this, least, most, action);
-  }
-
-  private Directive with(Effect newEffect, List<String> newAliases, boolean newSecret) {
-    return new Directive(
-        name, scope, newEffect, arguments, standard, summary, newAliases, newSecret);
-  }
-
-  /** The whole form of a line: {@code sentinel known-replica <name> <ip> <port>}. */
+  /** The syntax of a whole line: {@code sentinel known-replica <name> <ip> <port>}. */
   public String form() {
-    String words = scope == Scope.SERVER ? name : "sentinel " + name;
-    return words + (argumentForm().isEmpty() ? "" : " " + argumentForm());
+    return ((scope == Scope.SERVER ? "" : "sentinel ") + name + " " + argumentForm()).strip();
   }
 
-  /** What follows the directive's name. */
+  /** The syntax of everything after the directive's name. */
   public String argumentForm() {
     return scope == Scope.PRIMARY ? ("<name> " + arguments).strip() : arguments;
   }
 
+  /** Whether the lines, given by their arguments, only state the default. */
+  public boolean isStandard(List<List<String>> lines) {
+    return shape == Shape.UNLESS_STANDARD
+        && lines.size() == 1
+        && String.join(" ", lines.get(0)).equals(standard);
+  }
+
+  /** Whether a later line of this server directive completely overrides an earlier one. */
+  public boolean isSingleValued() {
+    return maxArguments == 1 || isAboutCluster();
+  }
+
   public boolean isAboutCluster() {
-    return scope == Scope.SERVER && ClusterDirectives.isMeant(name);
+    return scope == Scope.SERVER && isClusterName(name);
+  }
+
+  /**
+   * Whether a name, possibly misspelled, is a cluster directive. Other dotted names belong to Redis
+   * modules.
+   */
+  public static boolean isClusterName(String name) {
+    int dot = name.indexOf('.');
+    return dot > 0
+        && (Spelling.isNear(name.substring(0, dot), "cluster") || name.startsWith("node.name"));
   }
 }

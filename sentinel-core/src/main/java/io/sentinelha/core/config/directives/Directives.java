@@ -1,75 +1,144 @@
 package io.sentinelha.core.config.directives;
 
+import io.sentinelha.core.config.directives.Directive.Effect;
+import io.sentinelha.core.config.directives.Directive.Scope;
+import io.sentinelha.core.config.directives.Directive.Shape;
+import io.sentinelha.resp.lines.DataDirectives;
+import io.sentinelha.resp.lines.Lines;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Every directive there is: what a reader understands, what help and documentation can print. */
+/** Looks up the supervisor's directives, which are defined in {@code directives.txt}. */
 public final class Directives {
 
-  private static final Map<String, ServerDirective> SERVER =
-      byName(ServerDirectives.ALL, ServerDirective::info);
-  private static final Map<String, StateDirective<StateDraft, ?>> SENTINEL =
-      byName(SentinelDirectives.ALL, StateDirective::info);
-  private static final Map<String, StateDirective<PrimaryDraft, ?>> PRIMARY =
-      byName(PrimaryDirectives.ALL, StateDirective::info);
-  private static final Map<String, Directive> INEFFECTIVE =
-      byName(IneffectiveDirectives.ALL, directive -> directive);
+  private static final Map<String, Scope> SECTIONS =
+      Map.of("[master]", Scope.PRIMARY, "[sentinel]", Scope.SENTINEL, "[server]", Scope.SERVER);
+
+  private static final Map<Scope, List<Directive>> BY_SCOPE = load();
+  private static final Map<String, Directive> SERVER = byName(Scope.SERVER);
+  private static final Map<String, Directive> SENTINEL = byName(Scope.SENTINEL);
+  private static final Map<String, Directive> PRIMARY = byName(Scope.PRIMARY);
 
   private Directives() {}
 
-  private static <T> Map<String, T> byName(List<? extends T> all, Function<T, Directive> info) {
-    Map<String, T> byName = new HashMap<>();
-    for (T directive : all) {
-      byName.put(ClusterDirectives.comparable(info.apply(directive).name()), directive);
-      info.apply(directive).aliases().forEach(alias -> byName.put(alias, directive));
+  private static Map<Scope, List<Directive>> load() {
+    Map<Scope, List<Directive>> byScope = new EnumMap<>(Scope.class);
+    try (InputStream table = Directives.class.getResourceAsStream("directives.txt")) {
+      Scope scope = Scope.SERVER;
+      for (String line : Lines.of(table.readAllBytes())) {
+        if (SECTIONS.containsKey(line)) {
+          scope = SECTIONS.get(line);
+        } else if (!Lines.isSilent(line)) {
+          byScope.computeIfAbsent(scope, s -> new ArrayList<>()).add(parse(scope, line));
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read directives.txt from the jar", e);
+    }
+    byScope.replaceAll((scope, directives) -> List.copyOf(directives));
+    return byScope;
+  }
+
+  private static Directive parse(Scope scope, String row) {
+    String[] columns = row.split(" \\| ", -1);
+    Map<String, String> options = new HashMap<>();
+    for (String option : columns[3].split(" ", -1)) {
+      String[] parts = option.split("=", 2);
+      options.put(parts[0], parts[parts.length - 1]);
+    }
+    String[] count = options.getOrDefault("args", "1").split("\\.\\.", -1);
+    String max = count[count.length - 1];
+    return new Directive(
+        columns[0],
+        scope,
+        Effect.valueOf(
+            options.getOrDefault("effect", Effect.LIKE_REDIS.name()).toUpperCase(Locale.ROOT)),
+        Shape.valueOf(
+            options.getOrDefault("shape", Shape.UNLESS_STANDARD.name()).toUpperCase(Locale.ROOT)),
+        columns[1],
+        Integer.parseInt(count[0]),
+        max.isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(max),
+        columns[2],
+        columns[4],
+        Stream.ofNullable(options.get("alias")).toList(),
+        options.containsKey("secret"),
+        options.containsKey("list"),
+        options.containsKey("required"));
+  }
+
+  private static Map<String, Directive> byName(Scope scope) {
+    Map<String, Directive> byName = new HashMap<>();
+    for (Directive directive : of(scope)) {
+      byName.put(lookupKey(directive.name()), directive);
+      directive.aliases().forEach(alias -> byName.put(alias, directive));
     }
     return byName;
   }
 
-  /**
-   * All directives: first those about a primary, then those about this supervisor, then those about
-   * the process, then those without effect.
-   */
+  /** In cluster directives, a dash and an underscore are interchangeable. */
+  private static String lookupKey(String name) {
+    return Directive.isClusterName(name) ? name.replace('_', '-') : name;
+  }
+
+  /** The directives of one scope that are not ignored, in the order in which they are saved. */
+  public static List<Directive> of(Scope scope) {
+    return BY_SCOPE.getOrDefault(scope, List.of());
+  }
+
+  /** All directives: per master, global, server, and then the ignored data server directives. */
   public static List<Directive> all() {
-    Stream<Directive> primary = PrimaryDirectives.ALL.stream().map(StateDirective::info);
-    Stream<Directive> sentinel = SentinelDirectives.ALL.stream().map(StateDirective::info);
-    Stream<Directive> server = ServerDirectives.ALL.stream().map(ServerDirective::info);
-    Stream<Directive> ineffective = IneffectiveDirectives.ALL.stream();
-    return Stream.of(primary, sentinel, server, ineffective).flatMap(s -> s).toList();
+    Map<String, Directive> ignored = new TreeMap<>();
+    DataDirectives.byTopic()
+        .forEach((topic, names) -> names.forEach(name -> ignored.put(name, ignored(name, topic))));
+    ignored.keySet().removeAll(SERVER.keySet());
+    return Stream.of(of(Scope.PRIMARY), of(Scope.SENTINEL), of(Scope.SERVER), ignored.values())
+        .flatMap(Collection::stream)
+        .toList();
   }
 
-  public static Optional<ServerDirective> server(String name) {
-    return Optional.ofNullable(SERVER.get(ClusterDirectives.comparable(name)));
+  private static Directive ignored(String name, String topic) {
+    return parse(Scope.SERVER, name + " | <value> |  | effect=none | " + topic);
   }
 
-  public static Optional<StateDirective<StateDraft, ?>> sentinel(String name) {
+  public static Optional<Directive> server(String name) {
+    return Optional.ofNullable(SERVER.get(lookupKey(name)));
+  }
+
+  public static Optional<Directive> sentinel(String name) {
     return Optional.ofNullable(SENTINEL.get(name));
   }
 
-  public static Optional<StateDirective<PrimaryDraft, ?>> primary(String name) {
+  public static Optional<Directive> primary(String name) {
     return Optional.ofNullable(PRIMARY.get(name));
   }
 
+  /** Whether this is a data server or module directive, which Redis Sentinel ignores too. */
   public static boolean isIneffective(String name) {
-    return INEFFECTIVE.containsKey(name)
-        || (name.indexOf('.') >= 0 && !ClusterDirectives.isMeant(name));
+    boolean isModuleSetting = name.indexOf('.') >= 0 && !Directive.isClusterName(name);
+    return isModuleSetting || (DataDirectives.isKnown(name) && !SERVER.containsKey(name));
   }
 
   /**
-   * The form of the directive that was most probably meant, for a name that is none.
+   * Suggests a directive for an unknown name, if one is spelled similarly.
    *
-   * @param isSentinel whether it was the second word of a line, after "sentinel"
-   * @return empty when nothing is near
+   * @param isSentinel whether the name followed {@code sentinel}
    */
   public static Optional<String> nearest(String name, boolean isSentinel) {
     return all().stream()
         .filter(directive -> Spelling.isNear(name, directive.name()))
-        .filter(directive -> directive.isAboutCluster() || !ClusterDirectives.isMeant(name))
+        .filter(directive -> directive.isAboutCluster() || !Directive.isClusterName(name))
         .min(
             Comparator.comparingInt((Directive d) -> Spelling.distance(name, d.name()))
                 .thenComparing(directive -> isSentinel == isServer(directive))
@@ -78,6 +147,6 @@ public final class Directives {
   }
 
   private static boolean isServer(Directive directive) {
-    return directive.scope() == Directive.Scope.SERVER;
+    return directive.scope() == Scope.SERVER;
   }
 }

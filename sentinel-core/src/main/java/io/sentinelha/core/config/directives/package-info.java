@@ -1,4 +1,4 @@
-/** What each directive takes, and the drafts that it fills in. */
+/** The catalog of the supervisor's directives, loaded from {@code directives.txt}. */
 @NullMarked
 package io.sentinelha.core.config.directives;
 

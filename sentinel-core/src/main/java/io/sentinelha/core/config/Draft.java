@@ -1,0 +1,50 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.resp.lines.BadValue;
+import java.util.List;
+import java.util.Map;
+
+/** A part of the configuration in mutable form, to which directives are applied while loading. */
+abstract class Draft {
+
+  /** The warning for a line that repeats an earlier one. */
+  static final String SAID = "has no effect: it was said before";
+
+  /** Applies one line. The arguments exclude the master's name. */
+  final void apply(Directive directive, Arguments args) throws BadValue {
+    args.requireCount(directive.minArguments(), directive.maxArguments(), directive.argumentForm());
+    set(directive, args);
+  }
+
+  /** Applies a line whose number of arguments has been checked. */
+  abstract void set(Directive directive, Arguments args) throws BadValue;
+
+  /** Forgets all lines of a directive that may have several. */
+  abstract void clear(Directive directive);
+
+  static void requireNotRenamed(Map<String, String> renamed, String old, String name)
+      throws BadValue {
+    if (name.equals(renamed.get(old))) {
+      throw BadValue.harmless(SAID, old);
+    }
+    if (renamed.containsKey(old)) {
+      throw new BadValue("must rename a command once", old);
+    }
+  }
+
+  /** One line per entry, with key and value as its arguments. */
+  static List<List<String>> lines(Map<String, String> entries) {
+    return entries.entrySet().stream().map(e -> List.of(e.getKey(), e.getValue())).toList();
+  }
+
+  static IllegalArgumentException unhandled(Directive directive) {
+    return new IllegalArgumentException("unhandled directive: " + directive.name());
+  }
+
+  /** The line of a single value; none if the value is empty. */
+  static List<List<String>> line(Object value) {
+    String text = value.toString();
+    return text.isEmpty() ? List.of() : List.of(List.of(text));
+  }
+}

@@ -1,0 +1,207 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.SideFile.Replacement;
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.config.directives.Directive.Scope;
+import io.sentinelha.core.config.directives.Directive.Shape;
+import io.sentinelha.core.config.directives.Directives;
+import io.sentinelha.core.engine.DurableState.Primary;
+import io.sentinelha.resp.lines.BadValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Applies the values of the state file on top of the configuration lines. */
+final class Overlay {
+
+  private final Origin origin;
+  private final Interpretation result;
+  private final List<Problem> problems = new ArrayList<>();
+
+  private Overlay(String name, Interpretation result) {
+    this.origin = Origin.file(name);
+    this.result = result;
+  }
+
+  /**
+   * Applies a state file to {@code result}.
+   *
+   * @param name the state file's path, for messages
+   * @return errors for invalid values; all other values have been applied
+   */
+  static List<Problem> apply(SideFile side, String name, Interpretation result) {
+    Overlay overlay = new Overlay(name, result);
+    side.server().forEach(overlay::server);
+    side.sentinel().forEach(overlay::sentinel);
+    side.primaries().forEach(overlay::primary);
+    return overlay.problems;
+  }
+
+  private void server(String name, Replacement replacement) {
+    Optional<Directive> directive = Directives.server(name);
+    if (directive.isEmpty()) {
+      unknown(name);
+      return;
+    }
+    List<List<String>> said = result.serverArguments.getOrDefault(name, List.of());
+    if (!said.equals(replacement.over()) && !said.equals(replacement.value())) {
+      overruled(name, Optional.empty());
+    } else {
+      attempt(
+          directive.get(),
+          Optional.empty(),
+          () -> {
+            if (name.equals(Directive.USER)) {
+              result.server.clear(directive.get());
+            }
+            for (List<String> line : replacement.value()) {
+              result.server.apply(directive.get(), Arguments.ofText(line));
+            }
+            result.serverArguments.put(name, replacement.value());
+          });
+    }
+  }
+
+  private void sentinel(String name, Replacement replacement) {
+    Optional<Directive> directive = Directives.sentinel(name);
+    if (directive.isEmpty()) {
+      unknown(name);
+      return;
+    }
+    List<List<String>> said = StateDraft.show(directive.get(), result.stateOf());
+    put(directive.get(), result.state, Optional.empty(), said, replacement);
+  }
+
+  private void primary(String name, Map<String, Replacement> values) {
+    Optional<Replacement> defining = definition(name, values);
+    defining.ifPresent(replacement -> define(name, replacement.value().get(0)));
+    PrimaryDraft draft = result.state.primaries.get(name);
+    if (draft == null) {
+      result.warn(
+          origin, "", Optional.of(name), "is ignored: no line watches this master any more");
+      return;
+    }
+    values.keySet().stream()
+        .filter(word -> Directives.primary(word).isEmpty())
+        .forEach(this::unknown);
+    // Take the snapshot first: a new master address would hide the known-replica line for it.
+    Primary written = draft.freeze(Interpretation.NO_ID);
+    for (Directive directive : Directives.of(Scope.PRIMARY)) {
+      Replacement replacement = values.get(directive.name());
+      if (replacement != null && !replacement.equals(defining.orElse(null))) {
+        List<List<String>> said = PrimaryDraft.show(directive, written);
+        put(directive, draft, Optional.of(name), said, replacement);
+      }
+    }
+  }
+
+  /** The {@code monitor} entry of a master that was added at run time and has no line. */
+  private Optional<Replacement> definition(String name, Map<String, Replacement> values) {
+    return Optional.ofNullable(values.get(Directive.MONITOR))
+        .filter(replacement -> !result.state.primaries.containsKey(name))
+        .filter(replacement -> replacement.over().isEmpty() && replacement.value().size() == 1);
+  }
+
+  private void define(String name, List<String> line) {
+    attempt(
+        Directives.primary(Directive.MONITOR).orElseThrow(),
+        Optional.of(name),
+        () -> {
+          Arguments arguments = Arguments.ofText(line);
+          arguments.requireCount(3, 3, "<ip> <port> <quorum>");
+          result.state.primaries.put(
+              name, PrimaryDraft.define(name, arguments, result.server.directory));
+        });
+  }
+
+  private void put(
+      Directive directive,
+      Draft draft,
+      Optional<String> primary,
+      List<List<String>> said,
+      Replacement replacement) {
+    boolean raises = directive.name().endsWith("-epoch"); // Epochs never decrease.
+    if (same(directive.shape(), said, replacement.value())) {
+      return;
+    }
+    boolean expected = same(directive.shape(), said, replacement.over());
+    if (!raises && !expected) {
+      overruled(directive.name(), primary);
+    }
+    if (raises || expected) {
+      attempt(directive, primary, () -> replace(directive, draft, replacement.value()));
+    } else if (directive.name().equals(Directive.MONITOR)) {
+      List<List<String>> merged = mergedDefinition(said, replacement);
+      attempt(directive, primary, () -> replace(directive, draft, merged));
+    }
+  }
+
+  /**
+   * Merges address and quorum separately: an operator who edits the quorum does not intend to
+   * restore the address from before a failover.
+   */
+  private static List<List<String>> mergedDefinition(
+      List<List<String>> said, Replacement replacement) {
+    boolean comparable =
+        Stream.of(said, replacement.value(), replacement.over())
+            .allMatch(lines -> lines.size() == 1 && lines.get(0).size() == 3);
+    if (!comparable) {
+      return said;
+    }
+    List<String> line = said.get(0);
+    List<String> value = replacement.value().get(0);
+    List<String> over = replacement.over().get(0);
+    List<String> address = line.subList(0, 2).equals(over.subList(0, 2)) ? value : line;
+    List<String> quorum = line.get(2).equals(over.get(2)) ? value : line;
+    return List.of(List.of(address.get(0), address.get(1), quorum.get(2)));
+  }
+
+  private static void replace(Directive directive, Draft draft, List<List<String>> lines)
+      throws BadValue {
+    if (directive.shape() == Shape.MANY) {
+      draft.clear(directive);
+    } else if (lines.isEmpty()) {
+      draft.apply(directive, Arguments.ofText(List.of("")));
+    }
+    for (List<String> line : lines) {
+      draft.apply(directive, Arguments.ofText(line));
+    }
+  }
+
+  /** Whether two lists of lines are equivalent. Multi-line directives ignore order. */
+  static boolean same(Shape shape, List<List<String>> one, List<List<String>> other) {
+    return shape == Shape.MANY
+        ? new HashSet<>(one).equals(new HashSet<>(other))
+        : one.equals(other);
+  }
+
+  private void overruled(String name, Optional<String> primary) {
+    result.warn(
+        origin,
+        name,
+        primary,
+        "is ignored: the configuration was changed after this value was set at run time");
+  }
+
+  private void unknown(String name) {
+    String rule = "is no directive: another release wrote it";
+    problems.add(new Problem(origin, name, Optional.empty(), rule, Optional.empty()));
+  }
+
+  private interface Attempt {
+    void run() throws BadValue;
+  }
+
+  private void attempt(Directive directive, Optional<String> primary, Attempt attempt) {
+    try {
+      attempt.run();
+    } catch (BadValue e) {
+      BadValue shown = directive.secret() ? e.hidden() : e;
+      Problem problem = new Problem(origin, directive.name(), primary, shown.rule(), shown.value());
+      (e.isHarmless() ? result.warnings : problems).add(problem);
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.sentinelha.core.config;
+
+import io.netty.handler.ssl.SslContextBuilder;
+import io.sentinelha.core.config.cluster.ClusterCheck;
+import io.sentinelha.core.config.cluster.Finding;
+import io.sentinelha.core.config.cluster.Variables;
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.resp.acl.RuleReader;
+import io.sentinelha.resp.net.TlsFiles;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds errors that involve several directives or other files: cluster, ACL file and TLS. */
+final class StartupChecks {
+
+  private StartupChecks() {}
+
+  /**
+   * Returns the errors in the cluster directives, and adds the warnings to {@code result}.
+   *
+   * @param file where a missing directive is reported
+   * @param elsewhere whether the file is meant for another host
+   */
+  static List<Problem> cluster(
+      Interpretation result, Variables variables, String file, boolean elsewhere) {
+    List<Problem> errors = new ArrayList<>();
+    variables.errors().forEach((name, rule) -> errors.add(Problem.ofFile(name, rule)));
+    variables.warnings().forEach((name, rule) -> result.warnings.add(Problem.ofFile(name, rule)));
+    for (Finding finding : ClusterCheck.of(result.server.cluster, result.server.directory)) {
+      String directive = finding.directive();
+      Origin origin = origin(result.origins, directive, file);
+      Problem problem =
+          new Problem(origin, directive, Optional.empty(), finding.rule(), finding.value());
+      (finding.isWarning(elsewhere) ? result.warnings : errors).add(problem);
+    }
+    return errors;
+  }
+
+  /** The directive's line or, if it is missing, the line that makes it required. */
+  private static Origin origin(Map<String, Origin> origins, String directive, String file) {
+    return Stream.of(directive, "cluster.discovery")
+        .filter(origins::containsKey)
+        .findFirst()
+        .or(() -> origins.keySet().stream().filter(Directive::isClusterName).findFirst())
+        .map(origins::get)
+        .orElse(Origin.file(file));
+  }
+
+  /** As in Redis, an ACL file excludes {@code user} lines. Only a local file is read. */
+  static Optional<Problem> aclFile(Interpretation result, boolean isLocal) {
+    ServerDraft server = result.server;
+    try {
+      if (server.aclFile.isPresent()) {
+        RuleReader.requireNoneBesideFile(server.users.keySet());
+        if (isLocal) {
+          ServerDraft.aclReader().read(server.directory.resolve(server.aclFile.get()));
+        }
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(result.problem("aclfile", "cannot be used: " + e.getMessage()));
+    }
+  }
+
+  /** Loads the certificates, and reports a failure at the directive that enables TLS. */
+  static Optional<Problem> tls(Interpretation result) {
+    ServerDraft server = result.server;
+    TlsFiles files = new TlsFiles(server.tls);
+    String directive = "tls-port";
+    try {
+      if (server.tlsPort != 0) {
+        files.server();
+      } else if (server.metricsTls) {
+        directive = "metrics-tls";
+        throw new IllegalArgumentException("it uses the certificates of tls-port: set that, too");
+      }
+      if (server.tlsLinks) {
+        directive = "tls-replication";
+        SslContextBuilder builder = SslContextBuilder.forClient();
+        files.toClient(builder);
+        builder.build();
+      }
+      return Optional.empty();
+    } catch (IllegalArgumentException | IOException e) {
+      return Optional.of(result.problem(directive, "cannot be had: " + e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.sentinelha.core.config;
+
+import io.sentinelha.core.config.directives.Directive;
+import io.sentinelha.core.engine.Credentials;
+import io.sentinelha.core.engine.DurableState;
+import io.sentinelha.core.engine.HostName;
+import io.sentinelha.core.engine.IpLiteral;
+import io.sentinelha.core.engine.TextRule;
+import io.sentinelha.core.engine.ZoneSettings;
+import io.sentinelha.quorum.Epoch;
+import io.sentinelha.resp.lines.BadValue;
+import io.sentinelha.resp.lines.Words;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Converts between the global {@code sentinel} directives and a supervisor's durable state. */
+final class StateDraft extends Draft {
+
+  private static final int ID_LENGTH = 40;
+
+  Optional<String> myId = Optional.empty();
+  Epoch currentEpoch = Epoch.ZERO;
+  String announceIp = "";
+  int announcePort;
+  Credentials peerLogin = Credentials.NONE;
+  boolean denyScriptsReconfig = true;
+  boolean resolvesNames;
+  boolean announcesNames;
+  String zone = "";
+  final Map<String, String> addresses = new LinkedHashMap<>();
+  final Map<String, PrimaryDraft> primaries = new LinkedHashMap<>();
+
+  /**
+   * Masters with an invalid {@code monitor} line. Their other lines are still validated, so that
+   * all errors are reported at once.
+   */
+  final Map<String, PrimaryDraft> unusable = new HashMap<>();
+
+  @Override
+  void set(Directive directive, Arguments args) throws BadValue {
+    switch (directive.name()) {
+      case "myid" -> myId = Optional.of(id(args.text(0)));
+      case "current-epoch" -> currentEpoch = currentEpoch.max(args.epoch(0));
+      case "announce-ip" -> announceIp = args.text(0).isEmpty() ? "" : args.host(0, "");
+      case "announce-port" -> announcePort = args.port(0, "");
+      case "sentinel-user" -> peerLogin = peerLogin.withUser(args.value(0));
+      case "sentinel-pass" -> peerLogin = peerLogin.withPassword(args.value(0));
+      case "deny-scripts-reconfig" -> denyScriptsReconfig = args.yesNo(0);
+      case "resolve-hostnames" -> resolvesNames = args.yesNo(0);
+      case "announce-hostnames" -> announcesNames = args.yesNo(0);
+      case "zone" -> zone = zone(args.text(0));
+      case "known-address" -> addAddress(args.text(0), args.text(1));
+      case "state-config-file" ->
+          throw new BadValue("is not supported yet: remove the line", args.text(0));
+      default -> throw unhandled(directive);
+    }
+  }
+
+  /** The inverse of {@link #set}: the arguments of each line that expresses the state. */
+  static List<List<String>> show(Directive directive, DurableState state) {
+    DurableState.Identity identity = state.identity();
+    return switch (directive.name()) {
+      case "myid" -> List.of(List.of(state.myId()));
+      case "current-epoch" -> line(state.currentEpoch());
+      case "announce-ip" -> line(identity.announceIp());
+      case "announce-port" -> line(identity.announcePort());
+      case "sentinel-user" -> line(identity.peerAuth().user().orElse(""));
+      case "sentinel-pass" -> line(identity.peerAuth().password().orElse(""));
+      case "resolve-hostnames" -> line(identity.resolvesNames() ? "yes" : "no");
+      case "announce-hostnames" -> line(identity.announcesNames() ? "yes" : "no");
+      case "zone" -> line(identity.zone());
+      case "known-address" -> lines(state.addresses());
+      case "deny-scripts-reconfig", "state-config-file" -> List.of();
+      default -> throw unhandled(directive);
+    };
+  }
+
+  @Override
+  void clear(Directive directive) {
+    addresses.clear(); // known-address is the only global directive with several lines.
+  }
+
+  private void addAddress(String host, String address) throws BadValue {
+    if (!HostName.isName(host) || IpLiteral.canonical(address).isEmpty()) {
+      throw new BadValue("must have a host name and its address", host + " " + address);
+    }
+    addresses.put(host, address);
+  }
+
+  private static String zone(String zone) throws BadValue {
+    try {
+      return ZoneSettings.checkZone(zone);
+    } catch (IllegalArgumentException e) {
+      throw new BadValue(String.valueOf(e.getMessage()), zone);
+    }
+  }
+
+  private static String id(String id) throws BadValue {
+    if (!TextRule.isId(id)) {
+      throw new BadValue("must be characters without blanks, commas and controls", id);
+    }
+    if (Words.toBytes(id).length() != ID_LENGTH) {
+      throw new BadValue("must have " + ID_LENGTH + " characters", id);
+    }
+    return id;
+  }
+
+  /** Builds the immutable state, raising the current epoch to the highest epoch of any master. */
+  DurableState freeze(String id) {
+    List<DurableState.Primary> all =
+        primaries.values().stream().map(primary -> primary.freeze(id)).toList();
+    Epoch reached = currentEpoch;
+    for (DurableState.Primary primary : all) {
+      reached = reached.max(primary.configEpoch()).max(primary.leaderEpoch());
+    }
+    DurableState.Identity identity =
+        new DurableState.Identity(
+            announceIp,
+            announcePort,
+            peerLogin,
+            resolvesNames || usesNames(all),
+            announcesNames,
+            zone);
+    return new DurableState(id, reached, identity, all, addresses);
+  }
+
+  /** Using a host name implies {@code resolve-hostnames yes}. */
+  private boolean usesNames(List<DurableState.Primary> all) {
+    return HostName.isName(announceIp) || all.stream().anyMatch(DurableState.Primary::usesNames);
+  }
+}
