@@ -1,6 +1,8 @@
 package io.sentinelha.server.config;
 
+import io.sentinelha.resp.lines.BadValue;
 import io.sentinelha.resp.lines.FilePattern;
+import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import io.sentinelha.resp.lines.Words;
@@ -9,25 +11,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Reads a file, and others where it includes them. Their names start from the working directory, or
- * from what a {@code dir} line before them says; those that are not there, from the folder of the
- * file that names them.
+ * Splits the data server's configuration into statements, expanding {@code include} in place. A
+ * relative include is looked up in the working directory or the last {@code dir}, and then next to
+ * the including file.
  */
 final class IncludedLines {
 
-  private static final int DEEPEST = 64;
-  private static final int MOST_LINES = 200_000;
   private static final String STANDARD_INPUT = "/dev/stdin";
 
-  /** A password is any bytes. */
+  /** Directives whose arguments need not be UTF-8. */
   private static final Set<String> WITH_PASSWORDS =
       Set.of("requirepass", "masterauth", "primaryauth", "user");
 
@@ -37,57 +35,51 @@ final class IncludedLines {
 
   private final BiConsumer<String, List<String>> statements;
   private final List<String> problems;
-  private final Deque<Path> open = new ArrayDeque<>();
+  private final IncludeReader reader = new IncludeReader(Long.MAX_VALUE);
   private Path directory = Path.of("");
-  private int count;
 
-  /** Passes the origin and the words of each statement on, and adds what is wrong to a list. */
+  /** Passes each statement with its origin to {@code statements}, and adds errors to the list. */
   IncludedLines(BiConsumer<String, List<String>> statements, List<String> problems) {
     this.statements = statements;
     this.problems = problems;
   }
 
   void read(Path file) {
-    read(file, file.toString(), file.toString(), () -> Files.readAllBytes(file));
+    read(file, () -> Files.readAllBytes(file));
   }
 
   void read(InputStream standardInput) {
-    read(Path.of(STANDARD_INPUT), STANDARD_INPUT, STANDARD_INPUT, standardInput::readAllBytes);
+    read(Path.of(STANDARD_INPUT), standardInput::readAllBytes);
   }
 
-  /**
-   * @param name as it was given
-   * @param from where it was named, for messages
-   */
-  private void read(Path file, String name, String from, Content source) {
-    List<String> lines;
+  private void read(Path file, Content source) {
+    try {
+      reader.read(
+          file, load(file, file.toString(), source), (n, line) -> line(file + ":" + n, line));
+    } catch (BadValue e) {
+      report(file.toString(), e);
+    }
+  }
+
+  private List<String> load(Path file, String name, Content source) throws BadValue {
     try {
       byte[] content = source.read();
       if (Lines.isUtf16(content)) {
         problems.add(name + ": is saved as UTF-16: save the file as UTF-8");
-        return;
+        return List.of();
       }
-      lines = Lines.of(content);
+      return Lines.of(content);
     } catch (IOException e) {
-      problems.add(from + ": cannot be read (" + IoReason.of(e) + "): " + file.toAbsolutePath());
-      return;
+      throw new BadValue(
+          "cannot be read (" + IoReason.of(e) + ")", file.toAbsolutePath().toString());
     }
-    count += 1 + lines.size();
-    if (count > MOST_LINES) {
-      problems.add(from + ": makes included files longer than " + MOST_LINES + " lines in all");
-      return;
-    }
-    open.push(file.toAbsolutePath().normalize());
-    for (int i = 0; i < lines.size() && count <= MOST_LINES; i++) {
-      line(name + ":" + (i + 1), lines.get(i));
-    }
-    open.pop();
+  }
+
+  private void report(String origin, BadValue error) {
+    problems.add(origin + ": " + error.rule() + ": " + error.value().orElse(""));
   }
 
   private void line(String origin, String line) {
-    if (Lines.isSilent(line)) {
-      return;
-    }
     List<String> words = Words.split(line).orElse(List.of());
     if (words.isEmpty()) {
       problems.add(origin + ": unbalanced quotes");
@@ -100,7 +92,7 @@ final class IncludedLines {
     }
   }
 
-  /** Takes a statement that is split already, from a file or from the command line. */
+  /** Handles a split statement from a file or from the command line. */
   void follow(String origin, List<String> words) {
     boolean hasOneValue = words.size() == 2 && !words.get(1).isEmpty();
     if (words.get(0).equalsIgnoreCase("include")) {
@@ -118,17 +110,19 @@ final class IncludedLines {
   }
 
   private void include(String origin, String wanted) {
-    Path folder = open.isEmpty() ? directory : open.getFirst().resolveSibling("");
+    Path folder = reader.current().map(file -> file.resolveSibling("")).orElse(directory);
     for (String name : names(wanted, folder)) {
       Path file = path(directory, name);
       Path beside = path(folder, name);
       Path found = Files.exists(file) || !Files.exists(beside) ? file : beside;
-      if (open.contains(found.toAbsolutePath().normalize())) {
-        problems.add(origin + ": include: leads back to a file that is being read: " + name);
-      } else if (open.size() >= DEEPEST) {
-        problems.add(origin + ": include: is nested more than " + DEEPEST + " deep: " + name);
-      } else {
-        read(found, name, origin + ": include", () -> Files.readAllBytes(found));
+      try {
+        reader.include(
+            found,
+            name,
+            () -> load(found, name, () -> Files.readAllBytes(found)),
+            (n, line) -> line(name + ":" + n, line));
+      } catch (BadValue e) {
+        report(origin + ": include", e);
       }
     }
   }
@@ -145,7 +139,7 @@ final class IncludedLines {
     try {
       return base.resolve(name);
     } catch (InvalidPathException e) {
-      return base; // A folder, which cannot be read as a file; the setting says what is wrong.
+      return base; // A directory cannot be read as a file, so the error is reported later.
     }
   }
 }

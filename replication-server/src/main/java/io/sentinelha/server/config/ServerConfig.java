@@ -1,17 +1,14 @@
 package io.sentinelha.server.config;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.sentinelha.resp.ByteText;
-import io.sentinelha.resp.QuotedWords;
 import io.sentinelha.resp.config.ConfigStore;
 import io.sentinelha.resp.config.Settings;
+import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.DataDirectives;
 import io.sentinelha.resp.lines.Slips;
+import io.sentinelha.resp.lines.Words;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,6 +24,7 @@ import java.util.stream.Collectors;
 public final class ServerConfig {
 
   private static final String COMMAND_LINE = "command line";
+  private static final Set<String> FLAGS = Set.of("--save");
 
   /** Values of newer servers, mapped to their equivalents here. */
   private static final Map<String, List<String>> SAME_HERE =
@@ -69,36 +67,33 @@ public final class ServerConfig {
     List<String> options = new ArrayList<>(arguments.subList(at, arguments.size()));
     int dash = options.indexOf("-");
     if (dash == 0
-        || (dash > 0 && dash == options.size() - 1 && !wantsValue(options.get(dash - 1)))) {
+        || (dash > 0
+            && dash == options.size() - 1
+            && !CommandLineOption.needsValue(options.get(dash - 1), FLAGS))) {
       options.remove(dash);
       config.lines.read(standardInput);
     }
-    config.options(options);
+    CommandLineOption.parse(options, FLAGS).forEach(config::option);
     return config;
   }
 
-  /**
-   * A word that begins with dashes is a directive, perhaps with its values: {@code "--save 60 1"}.
-   * Directly behind a name alone it is a value, so that a password may begin with dashes.
-   */
-  private void options(List<String> options) {
-    int at = 0;
-    while (at < options.size()) {
-      String option = options.get(at);
-      int end = at + 1;
-      if (end < options.size() && wantsValue(option)) {
-        end++;
-      }
-      while (end < options.size() && !options.get(end).startsWith("--")) {
-        end++;
-      }
-      if (option.startsWith("--")) {
-        line(COMMAND_LINE, option.substring(2), options.subList(at + 1, end));
-      } else {
-        problems.add(COMMAND_LINE + ": '" + option + "' is no directive: begin it with --");
-      }
-      at = end;
+  private void option(CommandLineOption option) {
+    if (!option.text().startsWith("--")) {
+      problems.add(
+          COMMAND_LINE + ": '" + option.text() + "' is not an option: options begin with --");
+      return;
     }
+    Optional<List<String>> words = Words.split(Words.toBytes(option.text().substring(2)));
+    if (words.isEmpty()) {
+      problems.add(COMMAND_LINE + ": unbalanced quotes");
+      return;
+    }
+    List<String> all = new ArrayList<>(words.get().stream().map(Words::toAnyText).toList());
+    if (all.isEmpty()) {
+      all.add("");
+    }
+    all.addAll(option.values());
+    lines.follow(COMMAND_LINE, all);
   }
 
   /** CONFIG REWRITE saves users and the role in the main file, so it overrides included files. */
@@ -118,34 +113,11 @@ public final class ServerConfig {
             .anyMatch(other -> Set.of("replicaof", "slaveof").contains(other.name())));
   }
 
-  private static boolean wantsValue(String option) {
-    return option.startsWith("--")
-        && option.strip().indexOf(' ') < 0
-        && !option.strip().equalsIgnoreCase("--save");
-  }
-
   private void add(String origin, List<String> words) {
     String name = words.get(0).toLowerCase(Locale.ROOT);
     List<String> values = List.copyOf(words.subList(1, words.size()));
     String line = String.join(" ", words).toLowerCase(Locale.ROOT);
     statements.add(new Statement(origin, name, SAME_HERE.getOrDefault(line, values)));
-  }
-
-  /** Takes a line, and words that follow it as they are. */
-  private void line(String origin, String line, List<String> more) {
-    byte[] bytes = line.getBytes(UTF_8);
-    byte[][] words = QuotedWords.split(bytes, 0, bytes.length);
-    if (words == null) {
-      problems.add(origin + ": unbalanced quotes");
-      return;
-    }
-    List<String> all = new ArrayList<>();
-    Arrays.stream(words).forEach(word -> all.add(ByteText.of(word)));
-    if (all.isEmpty()) {
-      all.add("");
-    }
-    all.addAll(more);
-    lines.follow(origin, all);
   }
 
   public ConfigStore store() {

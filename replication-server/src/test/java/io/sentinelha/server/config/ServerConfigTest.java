@@ -139,7 +139,8 @@ final class ServerConfigTest {
     assertThat(problems("include conf.d/a*.conf\ninclude conf.d/z*.conf"))
         .isEqualTo("b.conf:1: no-such-thing: unknown directive");
     assertThat(problems("include redis.conf"))
-        .isEqualTo("redis.conf:1: include: leads back to a file that is being read: redis.conf");
+        .isEqualTo(
+            "redis.conf:1: include: must not lead back to a file that is being read: redis.conf");
     assertThat(problems("include missing.conf"))
         .startsWith("redis.conf:1: include: cannot be read (no such file or folder): ");
   }

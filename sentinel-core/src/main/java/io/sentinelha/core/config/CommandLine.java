@@ -1,20 +1,16 @@
 package io.sentinelha.core.config;
 
+import io.sentinelha.resp.lines.CommandLineOption;
 import io.sentinelha.resp.lines.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 
 /**
- * Arguments as configuration lines. An argument that begins with two dashes opens a line, others
- * are its values. Directly after a name that has no value yet, an argument is a value even if it
- * begins with dashes, so that a password may; {@code --save} and {@code --sentinel} are excepted.
+ * The supervisor's command-line options as configuration lines.
  *
- * <p>A name and its values may also be one argument: {@code "--port 26380"}.
- *
- * @param lines byte strings, as {@link Words} splits them
- * @param readsStdin whether {@code -} is among the arguments
- * @see "redis: src/server.c, main"
+ * @param lines byte strings
+ * @param readsStdin whether {@code -} is the first or last argument
  */
 record CommandLine(List<String> lines, boolean readsStdin) {
 
@@ -28,45 +24,17 @@ record CommandLine(List<String> lines, boolean readsStdin) {
     if (last) {
       options.remove(options.size() - 1);
     }
-    return new CommandLine(toLines(options), first || last);
+    List<CommandLineOption> parsed =
+        CommandLineOption.parse(options, Set.of("--save", "--sentinel"));
+    return new CommandLine(parsed.stream().map(CommandLine::toLine).toList(), first || last);
   }
 
-  private static List<String> toLines(List<String> options) {
-    List<String> lines = new ArrayList<>();
-    boolean wantsValue = false;
-    for (String option : options) {
-      if (option.startsWith("--") && !wantsValue) {
-        lines.add(Words.toBytes(option.substring(2)));
-        wantsValue = isBareName(option) && !mayBeBare(option);
-      } else {
-        appendValue(lines, Words.quote(Words.toBytes(option)));
-        wantsValue = false;
-      }
-    }
-    return lines.stream().map(CommandLine::withValue).toList();
-  }
-
-  /**
-   * Values before any name stand on a line of their own, where they are found to be no directive.
-   */
-  private static void appendValue(List<String> lines, String value) {
-    if (lines.isEmpty()) {
-      lines.add(value);
-    } else {
-      lines.set(lines.size() - 1, lines.get(lines.size() - 1) + " " + value);
-    }
-  }
-
-  private static boolean isBareName(String option) {
-    return option.strip().indexOf(' ') < 0;
-  }
-
-  private static boolean mayBeBare(String option) {
-    String name = option.strip().toLowerCase(Locale.ROOT);
-    return name.equals("--save") || name.equals("--sentinel");
-  }
-
-  private static String withValue(String line) {
-    return line.strip().equalsIgnoreCase("save") ? "save \"\"" : line;
+  /** A stray value becomes a line of its own, which is then reported as an unknown directive. */
+  private static String toLine(CommandLineOption option) {
+    String text = Words.toBytes(option.text());
+    StringBuilder line =
+        new StringBuilder(text.startsWith("--") ? text.substring(2) : Words.quote(text));
+    option.values().forEach(value -> line.append(' ').append(Words.quote(Words.toBytes(value))));
+    return line.toString().strip().equalsIgnoreCase("save") ? "save \"\"" : line.toString();
   }
 }

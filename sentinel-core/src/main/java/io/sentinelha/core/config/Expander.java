@@ -4,6 +4,7 @@ import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.resp.file.FileOps;
 import io.sentinelha.resp.lines.BadValue;
 import io.sentinelha.resp.lines.FilePattern;
+import io.sentinelha.resp.lines.IncludeReader;
 import io.sentinelha.resp.lines.IoReason;
 import io.sentinelha.resp.lines.Lines;
 import io.sentinelha.resp.lines.Words;
@@ -11,9 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -22,21 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads included files where they are included. Relative names start from the working directory;
- * after a {@code dir} line, from what that line says, because Redis changes its directory at once.
+ * Turns the lines of all sources into statements, expanding {@code include} in place. As in Redis,
+ * a {@code dir} line changes the base of the relative paths that follow it.
  *
- * <p>What an {@code include} gave is remembered and not read again: while a supervisor runs, it is
- * what it started with. A file that is included only later, by an edit of the main file, is blamed
- * on its include line, which can be disabled if the file cannot be used.
+ * <p>Included files are cached, so a running supervisor keeps the content that it started with.
+ * Errors in a file that was included after the start are attributed to its {@code include} line,
+ * which a save can comment out.
  */
 final class Expander {
 
-  private static final int DEEPEST = 64;
-
-  /** Of all included files together; one that is included twice counts twice. */
-  private static final int MOST_LINES = 200_000;
-
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_INCLUDED_BYTES = 16 << 20;
 
   private final FileOps files;
   private final Path start;
@@ -51,20 +45,20 @@ final class Expander {
   }
 
   /**
-   * Expands.
+   * Expands the main file and then the appendices.
    *
-   * @param name the main file as the operator calls it
-   * @param fixed whether the main file is never written, which makes all of its lines external
+   * @param name the main file as the operator named it
+   * @param fixed whether the main file is read-only, which makes all of its lines external
    */
   Expansion expand(String name, List<String> main, boolean fixed, List<Appendix> appendices) {
     Run run = new Run();
-    run.opened.push(start.resolve(name).normalize());
-    for (int i = 0; i < main.size(); i++) {
-      int mainLine = fixed ? Statement.ELSEWHERE : i;
-      run.blame = mainLine;
-      run.line(new Origin(name, i + 1), mainLine, main.get(i));
-    }
-    run.opened.clear();
+    run.reader.read(
+        start.resolve(name),
+        main,
+        (number, line) -> {
+          run.blame = fixed ? Statement.ELSEWHERE : number - 1;
+          run.line(new Origin(name, number), run.blame, line);
+        });
     run.blame = Statement.ELSEWHERE;
     for (Appendix appendix : appendices) {
       for (int i = 0; i < appendix.lines().size(); i++) {
@@ -80,11 +74,9 @@ final class Expander {
   private final class Run {
     private final List<Statement> statements = new ArrayList<>();
     private final List<Expansion.Fault> faults = new ArrayList<>();
-    private final Deque<Path> opened = new ArrayDeque<>();
+    private final IncludeReader reader = new IncludeReader(MAX_INCLUDED_BYTES);
     private Path directory = start;
-    private int includedLines;
-    private int includedBytes;
-    private boolean isFull;
+
     private int position;
     private int blame;
 
@@ -119,7 +111,7 @@ final class Expander {
       return tooLong ? "has a word of more than " + TextRule.LONGEST_VALUE + " bytes" : "";
     }
 
-    /** Carries out the two directives that change how the next lines are read. */
+    /** Executes {@code include} and {@code dir}, which affect how later lines are read. */
     private void followNow(Statement statement) {
       try {
         if (statement.name().equals("include")) {
@@ -139,7 +131,7 @@ final class Expander {
     }
 
     private void enter(Arguments arguments) throws BadValue {
-      arguments.requireCount(1, 1, "<folder>");
+      arguments.requireCount(1, 1, "<directory>");
       Path wanted = resolve(arguments.text(0));
       if (arguments.text(0).isEmpty() || !Files.isDirectory(wanted)) {
         throw new BadValue(ThisMachine.NO_SUCH_FOLDER, arguments.text(0));
@@ -162,37 +154,17 @@ final class Expander {
     }
 
     private void includeOne(String name) throws BadValue {
-      if (isFull) {
-        return; // Said once; the files that are open come to their end.
-      }
       Path file = resolve(name);
-      if (opened.contains(file)) {
-        throw new BadValue("must not lead back to a file that is being read", name);
-      }
-      if (opened.size() >= DEEPEST) {
-        throw new BadValue("is nested more than " + DEEPEST + " deep", name);
-      }
-      List<String> lines = contentOf(file, name);
-      count(lines, name);
       int outer = blame;
-      blame = late.contains(file) ? blame : Statement.ELSEWHERE;
-      opened.push(file);
-      for (int i = 0; i < lines.size(); i++) {
-        line(new Origin(name, i + 1), Statement.ELSEWHERE, lines.get(i));
-      }
-      opened.pop();
+      reader.include(
+          file,
+          name,
+          () -> contentOf(file, name),
+          (number, line) -> {
+            blame = late.contains(file) ? outer : Statement.ELSEWHERE;
+            line(new Origin(name, number), Statement.ELSEWHERE, line);
+          });
       blame = outer;
-    }
-
-    /** Files that include the next one twice each would soon fill any memory. */
-    private void count(List<String> lines, String name) throws BadValue {
-      includedLines += 1 + lines.size();
-      includedBytes += lines.stream().mapToInt(String::length).sum();
-      isFull = includedLines > MOST_LINES || includedBytes > MOST_BYTES;
-      if (isFull) {
-        String most = MOST_LINES + " lines and " + (MOST_BYTES >> 20) + " MiB";
-        throw new BadValue("must not make included files longer than " + most + " in all", name);
-      }
     }
 
     private List<String> contentOf(Path file, String name) throws BadValue {
