@@ -6,30 +6,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The count of one election: who may vote, and who voted for whom in its epoch.
+ * The vote count of one leader election.
  *
- * <p>To win takes two different numbers: more than half of <em>all</em> known voters, the dead ones
- * included, and at least the operator's quorum. The first makes a leader unique in its epoch; the
- * second lets an operator ask for more.
+ * <p>A winner needs a majority of <em>all</em> known voters, including those that are down, and at
+ * least the configured quorum. The majority makes the leader unique in its epoch; the quorum lets
+ * an operator require more.
  *
- * @param epoch the election's epoch; votes of any other epoch must not be given to it
- * @param voters how many may vote, the candidate included; at least 1
- * @param quorum the operator's least number of votes; at least 1
- * @param votes candidate by voter, in the order of arrival
+ * @param epoch of the election; votes from other epochs must not be added
+ * @param voters the number of voters, including the candidate; at least 1
+ * @param quorum the configured minimum number of votes; at least 1
+ * @param votes candidate by voter, in order of arrival
  */
 public record Ballot(Epoch epoch, int voters, int quorum, Map<String, String> votes) {
 
-  /** What the votes so far say about one candidate's chances. */
+  /** The state of the election for one candidate. */
   public enum Outcome {
-    /** The candidate has both counts. */
+    /** The candidate has both majority and quorum. */
     WON,
-    /** Another has both counts. */
+    /** Another candidate has won. */
     LOST,
-    /** Enough voted, but so differently that nobody can reach both counts any more. */
+    /** Enough votes were cast, but they are split so that no candidate can win. */
     SPLIT,
-    /** Too few voted for anybody to reach both counts, and no more votes are expected. */
+    /** Too few votes were cast for any candidate to win, and no more are expected. */
     TOO_FEW,
-    /** Votes that have not come yet decide. */
+    /** The outstanding votes can still decide the election. */
     OPEN
   }
 
@@ -44,15 +44,12 @@ public record Ballot(Epoch epoch, int voters, int quorum, Map<String, String> vo
     votes = Collections.unmodifiableMap(new LinkedHashMap<>(votes));
   }
 
-  /** An election in which nobody voted yet. */
+  /** An election without votes. */
   public static Ballot open(Epoch epoch, int voters, int quorum) {
     return new Ballot(epoch, voters, quorum, Map.of());
   }
 
-  /**
-   * The same votes among another number of voters: somebody joined or was forgotten meanwhile.
-   * Never fewer than have voted.
-   */
+  /** The same votes with a new number of voters, which is at least the number of votes. */
   public Ballot among(int count) {
     int sound = Math.max(count, votes.size());
     return sound == voters ? this : new Ballot(epoch, sound, quorum, votes);
@@ -63,15 +60,14 @@ public record Ballot(Epoch epoch, int voters, int quorum, Map<String, String> vo
     return voters / 2 + 1;
   }
 
-  /** The votes that a leader needs: majority and quorum, whichever is more. */
+  /** The votes needed to win: the larger of majority and quorum. */
   public int needed() {
     return Math.max(majority(voters), quorum);
   }
 
   /**
-   * Counts a vote. A voter's first vote in an epoch stands; a second one, for the same candidate or
-   * another, changes nothing. Whoever was not counted among the voters is one more: that can only
-   * raise the majority.
+   * Counts a vote. Only a voter's first vote counts. A vote beyond the known number of voters
+   * increases that number, which can only raise the majority.
    */
   public Ballot with(String voter, String candidate) {
     if (votes.containsKey(voter)) {
@@ -82,28 +78,27 @@ public record Ballot(Epoch epoch, int voters, int quorum, Map<String, String> vo
     return new Ballot(epoch, Math.max(voters, more.size()), quorum, more);
   }
 
-  /** How many voted for the candidate. */
   public int votesFor(String candidate) {
     return (int) votes.values().stream().filter(candidate::equals).count();
   }
 
   /**
-   * A candidate's place among all who were voted for, in the order of their ids: how many come
-   * before it, from 0. Whoever knows the same votes gives the same places.
+   * The candidate's index, from 0, among all candidates with votes, sorted by id. Supervisors that
+   * know the same votes compute the same ranks.
    */
   public int rank(String candidate) {
     return (int) votes.values().stream().distinct().filter(c -> c.compareTo(candidate) < 0).count();
   }
 
-  /** The one who has majority and quorum; empty while nobody has. */
+  /** The candidate with both majority and quorum, if there is one. */
   public Optional<String> winner() {
     return votes.values().stream().filter(c -> votesFor(c) >= needed()).findFirst();
   }
 
   /**
-   * How things stand for one candidate.
+   * The state of the election for a candidate.
    *
-   * @param expected how many of the silent voters may still be heard; not negative
+   * @param expected how many more votes may still arrive; not negative
    */
   public Outcome outcomeFor(String candidate, int expected) {
     Optional<String> winner = winner();

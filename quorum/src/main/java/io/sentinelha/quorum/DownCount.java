@@ -1,11 +1,11 @@
 package io.sentinelha.quorum;
 
 /**
- * How many supervisors say that a primary is down. Weak agreement, not consensus: the answers were
- * given at different moments and each is believed for a limited time.
+ * Counts the supervisors that consider a master down, to decide whether it is objectively down
+ * (ODOWN). This is not consensus: the answers were given at different times, and each expires.
  *
- * @param agreeing those who say so, the counter included if it does
- * @param quorum the operator's least number; at least 1
+ * @param agreeing supervisors that consider it down, including this one
+ * @param quorum the configured minimum; at least 1
  */
 public record DownCount(int agreeing, int quorum) {
 
@@ -19,15 +19,15 @@ public record DownCount(int agreeing, int quorum) {
   /**
    * Counts the answers.
    *
-   * @param selfSaysDown whether the counter itself finds the primary subjectively down; when it
-   *     does not, nobody else's word makes the primary objectively down
-   * @param peersAgreeing peers whose last answer said down and is still believed; not negative
+   * @param selfSaysDown whether this supervisor marked the master as subjectively down; if not, the
+   *     answers of peers do not count
+   * @param peersAgreeing peers whose last answer was "down" and has not expired; not negative
    */
   public static DownCount of(boolean selfSaysDown, int peersAgreeing, int quorum) {
     return new DownCount(selfSaysDown ? 1 + peersAgreeing : 0, quorum);
   }
 
-  /** Whether the primary is objectively down. */
+  /** Whether the master is objectively down. */
   public boolean reached() {
     return agreeing >= quorum;
   }

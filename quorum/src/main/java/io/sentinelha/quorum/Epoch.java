@@ -1,8 +1,8 @@
 package io.sentinelha.quorum;
 
 /**
- * A logical time that only rises. The group shares one current epoch; votes, failovers and
- * configurations carry the epoch in which they were made, and the higher one wins.
+ * A logical clock that only increases, like Raft's term. Votes, failovers and configurations carry
+ * the epoch in which they were made, and the higher one wins.
  *
  * @param value from 0 to {@link #MAX}
  */
@@ -12,15 +12,14 @@ public record Epoch(long value) implements Comparable<Epoch> {
   public static final Epoch ZERO = new Epoch(0);
 
   /**
-   * The highest epoch ever spoken. Peers parse epochs as signed 64-bit numbers and count upwards
-   * from what they adopt, so half of that range stays free: one message cannot bring the group to
-   * where the next election overflows.
+   * The highest valid epoch. Peers parse epochs as signed 64-bit numbers and increment what they
+   * adopt, so half of that range stays free: no single message can make the next election overflow.
    */
   public static final long MAX = (1L << 62) - 1;
 
   /**
-   * How far above our own epoch a stranger's may be and still be believed. A group that elects once
-   * a second needs 136 years to get that far.
+   * How far a received epoch may be ahead of the local one. With one election a second, a group
+   * needs 136 years to get that far.
    */
   public static final long MAX_JUMP = 1L << 32;
 
@@ -43,16 +42,14 @@ public record Epoch(long value) implements Comparable<Epoch> {
     return value > other.value;
   }
 
-  /** The higher of the two. */
   public Epoch max(Epoch other) {
     return isAfter(other) ? this : other;
   }
 
   /**
-   * Whether a number that came over the wire may be adopted by somebody whose epoch is this one.
+   * Whether a supervisor at this epoch may adopt an epoch that it received from the network.
    *
-   * @param claimed any number at all
-   * @return false when it is negative, above {@link #MAX}, or more than {@link #MAX_JUMP} ahead
+   * @return false if it is negative, above {@link #MAX}, or more than {@link #MAX_JUMP} ahead
    */
   public boolean believes(long claimed) {
     return claimed >= 0 && claimed <= MAX && claimed - value <= MAX_JUMP;

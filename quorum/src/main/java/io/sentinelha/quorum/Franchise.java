@@ -3,22 +3,22 @@ package io.sentinelha.quorum;
 import java.util.List;
 
 /**
- * Who may vote for whom in the elections of a cluster.
+ * The voters of a cluster, and the rule for which votes they may give.
  *
- * @param version of the agreement on the voters
- * @param floor earlier voters may have decided epochs up to this one
- * @param voters the members, by id
- * @param plain by id, those who vote besides and know of no agreement
- * @param isChanging whether other voters may have been agreed on that are not known yet
+ * @param version the roster version in which the voters last changed
+ * @param floor earlier sets of voters may have decided epochs up to this one
+ * @param voters the ids of the members
+ * @param plain the ids of voters that are not members, such as Redis Sentinels
+ * @param isChanging whether a change of the voters may have been agreed but is not known here yet
  */
 public record Franchise(
     long version, Epoch floor, List<String> voters, List<String> plain, boolean isChanging) {
 
   /**
-   * Only members vote, for members with the same voters in mind, and never in an epoch that may
-   * have been decided by earlier voters.
+   * Only members vote, only for candidates that count the same voters, and never in an epoch that
+   * earlier voters may have decided.
    *
-   * @param meant the version that the candidate means; 0 if it knows of none
+   * @param meant the version of the voters that the candidate counts; 0 if it has no roster
    */
   public boolean mayVote(String voter, String candidate, long meant, Epoch epoch) {
     return !isChanging

@@ -3,21 +3,21 @@ package io.sentinelha.quorum;
 import java.util.Optional;
 
 /**
- * What one voter remembers about elections for one primary: the last epoch in which it voted, and
- * for whom. First come, first served; once given, a vote is never changed within its epoch.
+ * A voter's last vote in the elections for one master. The first candidate to ask in an epoch gets
+ * the vote, which never changes within that epoch.
  *
- * <p>The epoch must be durable before the vote is spoken. The name need not be: after a restart the
- * voter no longer knows whom it chose, and that it voted is enough to refuse everybody else.
+ * <p>The epoch must be on disk before the vote is sent. The candidate need not be: after a restart,
+ * the epoch is enough to refuse every other request.
  *
- * @param epoch of the last vote; zero when none was ever given
- * @param candidate the id voted for; empty when none was, or when a restart forgot it
+ * @param epoch of the last vote; zero if there was none
+ * @param candidate the id voted for; empty without a vote, and after a restart
  */
 public record Votes(Epoch epoch, Optional<String> candidate) {
 
   /** A voter that never voted. */
   public static final Votes NONE = new Votes(Epoch.ZERO, Optional.empty());
 
-  /** A voter that restarts: it knows only the epoch that it saved. */
+  /** The state after a restart, when only the saved epoch is known. */
   public static Votes afterRestart(Epoch saved) {
     return new Votes(saved, Optional.empty());
   }
@@ -25,10 +25,10 @@ public record Votes(Epoch epoch, Optional<String> candidate) {
   /**
    * Answers a request for a vote.
    *
-   * @param id who asks to be leader
-   * @param asked the epoch that the candidate stands in
+   * @param id the candidate
+   * @param asked the epoch of the election
    * @param current the voter's current epoch, already raised to {@code asked} if that was higher
-   * @return this very object when the vote is refused, a new one when it is granted
+   * @return this object if the vote is refused, a new one if it is granted
    * @throws IllegalArgumentException if {@code current} is lower than {@code asked}
    */
   public Votes request(String id, Epoch asked, Epoch current) {

@@ -1,8 +1,6 @@
 /**
- * Agreeing: epochs, votes, ballots, and how many say that a primary is down. Everything here is an
- * immutable value: the same inputs always give the same outcome.
- *
- * <p>Depends on the JDK alone. Used by {@code sentinel-core}, which decides when to ask and whom.
+ * Leader election and failure agreement: epochs, votes, ballots and the ODOWN count. All types are
+ * immutable values that depend only on the JDK; {@code sentinel-core} sends the messages.
  */
 @NullMarked
 package io.sentinelha.quorum;

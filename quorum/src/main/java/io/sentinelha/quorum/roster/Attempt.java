@@ -3,10 +3,10 @@ package io.sentinelha.quorum.roster;
 import java.util.Comparator;
 
 /**
- * A try to have the next version agreed. Of two that are made at once, the higher one counts; the
- * lower one is told so and tries again.
+ * A Paxos proposal number. Of two concurrent proposals the higher one wins, and the other proposer
+ * is refused and retries.
  *
- * @param by the id of the one who tries: no two tries are equal
+ * @param by the proposer's id, which makes the number unique
  */
 public record Attempt(long number, String by) implements Comparable<Attempt> {
 
@@ -15,7 +15,6 @@ public record Attempt(long number, String by) implements Comparable<Attempt> {
   private static final Comparator<Attempt> ORDER =
       Comparator.comparingLong(Attempt::number).thenComparing(Attempt::by);
 
-  /** One that is higher than this. */
   Attempt next(String who) {
     return new Attempt(number + 1, who);
   }

@@ -7,19 +7,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What makes one version of the list into the next. */
+/**
+ * A change that turns one version of the roster into the next. The component names are part of the
+ * cluster file and the wire format.
+ */
 public sealed interface Change {
 
-  /** Whether others vote afterwards. */
+  /** Whether it changes the set of voters. */
   default boolean changesVoters() {
     return true;
   }
 
   /**
-   * The first version: these, and nobody before them.
+   * Creates the first version of a new cluster.
    *
-   * @param cluster a new id
-   * @param shared what they agree on from the beginning
+   * @param shared the initial shared settings
    */
   record Found(String cluster, List<Member> members, SortedMap<String, String> shared)
       implements Change {
@@ -29,25 +31,24 @@ public sealed interface Change {
     }
   }
 
-  /** One more; if somebody else has its name, instead of that one. */
+  /** Adds a member, replacing any member of the same name. */
   record Add(Member member) implements Change {}
 
-  /** One fewer. */
   record Remove(String id, Removal why) implements Change {}
 
-  /** One more who votes without being a member. */
+  /** Adds a voter that is not a member, such as a Redis Sentinel. */
   record Count(String id) implements Change {}
 
-  /** One fewer of those. */
+  /** Removes a voter that is not a member. */
   record Forget(String id) implements Change {}
 
-  /** What all members agree on besides: new texts by key, empty where one goes. */
+  /** Changes shared settings by key; an empty value removes the key. */
   record Share(SortedMap<String, Optional<String>> texts) implements Change {
     public Share {
       texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
     }
 
-    /** Both, the later one last. */
+    /** Merges two changes; the later one wins. */
     Share and(Share later) {
       SortedMap<String, Optional<String>> both = new TreeMap<>(texts);
       both.putAll(later.texts);

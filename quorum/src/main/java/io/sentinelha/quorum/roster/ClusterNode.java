@@ -8,20 +8,20 @@ import java.util.SortedMap;
 import java.util.random.RandomGenerator;
 
 /**
- * One supervisor's part in its cluster: a machine that takes messages, commands and the time, and
- * says what to do. It does nothing itself.
+ * The membership state machine of one supervisor. It takes messages, commands and the time, and
+ * returns effects; it does no I/O.
  *
- * <p>After each call, {@link #saved()} must be on disk before the outputs of that call or a later
+ * <p>After each call, {@link #saved()} must be on disk before the effects of that call or a later
  * one leave the supervisor.
  */
 public final class ClusterNode {
 
-  /** After such a gap this node was away, not the others. */
+  /** A longer gap between ticks means that this node was paused, not that others were down. */
   private static final long GAP_MILLIS = 2_000;
 
   private static final long TICK_MILLIS = 100;
 
-  /** More epochs than those who are left behind can have used meanwhile. */
+  /** More epochs than the abandoned members can have used in the meantime. */
   private static final long FAR = 100_000;
 
   private final Context ctx;
@@ -67,17 +67,16 @@ public final class ClusterNode {
     return ctx.roster().floor().max(ctx.silence);
   }
 
-  /** Whether somebody has decided that this node goes on alone. */
+  /** Whether an operator has forced this node to continue as the only member. */
   public boolean isAloneByOrder() {
     return ctx.away && ctx.rules.searches() && ctx.roster().members().size() == 1;
   }
 
-  /** See {@link Ledger#isChanging}. */
   public boolean isChanging() {
     return ctx.ledger.isChanging();
   }
 
-  /** What to do, in this order; each time only what is new. */
+  /** Returns and clears the pending effects, to be carried out in order. */
   public List<Output> drain() {
     List<Output> all = List.copyOf(ctx.outputs);
     ctx.outputs.clear();
@@ -89,13 +88,11 @@ public final class ClusterNode {
     return ctx.tickAt + TICK_MILLIS;
   }
 
-  /** See {@link Ledger#mayVote}. */
   public boolean mayVote(String candidate, long electorate, Epoch epoch) {
     return epoch.isAfter(ctx.silence)
         && ctx.ledger.mayVote(ctx.self.id(), candidate, electorate, epoch);
   }
 
-  /** Other rules from now on. */
   public void setRules(Rules rules) {
     ctx.rules = rules;
     ctx.cleanAt = ctx.now;
@@ -123,7 +120,7 @@ public final class ClusterNode {
         ctx.roster().version(), ctx.around.host(), ctx.around.port(), ctx.silences());
   }
 
-  /** Takes what another supervisor says. */
+  /** Handles a message from another supervisor. */
   public void hear(long now, Letter letter) {
     ctx.now = Math.max(ctx.now, now);
     Message message = letter.message();
@@ -136,7 +133,7 @@ public final class ClusterNode {
         council.hear(from, agreement);
       }
       if (isOurs && agreement instanceof Message.Agreed) {
-        ctx.send(from.name(), ownBeat()); // A command may wait for that.
+        ctx.send(from.name(), ownBeat()); // Confirms the new version; a command may wait for it.
       }
     } else if (message instanceof Message.Beat beat) {
       if (isOurs) {
@@ -163,9 +160,10 @@ public final class ClusterNode {
   private void heardBeat(Member from, Message.Beat beat) {
     Neighbour known = ctx.neighbours.get(from.id());
     if (known == null) {
-      if (beat.version() < ctx.roster().version()) { // It does not know yet that it was removed.
+      if (beat.version() < ctx.roster().version()) { // The sender has missed its own removal.
         ctx.send(from.name(), new Message.Install(ctx.roster()));
-      } else if (beat.version() > ctx.roster().version()) { // It came while this node was away.
+        // The sender joined during our downtime.
+      } else if (beat.version() > ctx.roster().version()) {
         ctx.send(from.name(), ownBeat());
       }
       return;
@@ -184,14 +182,14 @@ public final class ClusterNode {
       return;
     }
     if (isOurs && roster.has(ctx.self.id()) && !ctx.hearsMajority()) {
-      installation.decree(roster); // One who is no better off has decided that.
+      installation.decree(roster); // Another member without a majority was forced to continue.
       return;
     }
     Optional<Roster> later =
         ctx.former(roster.cluster())
             .map(Ledger::roster)
             .filter(known -> known.version() > roster.version());
-    if (later.isPresent()) { // The sender was away when this node left.
+    if (later.isPresent()) { // The sender has missed that this node left.
       ctx.send(from.name(), new Message.Install(later.get()));
       return;
     }
@@ -203,35 +201,34 @@ public final class ClusterNode {
     }
   }
 
-  /** A node cannot be reached. */
+  /** Reports that the bus cannot reach a node. */
   public void unreachable(long now, NodeName node, String why) {
     ctx.now = Math.max(ctx.now, now);
     entering.unreachable(node, why);
     ctx.news("+cluster-unreachable", node + ": " + why);
   }
 
-  /** Somebody was looked for, and these names came out. */
+  /** Handles the node names that discovery returned. */
   public void found(long now, List<NodeName> names) {
     ctx.now = Math.max(ctx.now, now);
     search.found(names);
   }
 
-  // Commands. Each is answered by an Output.Answer with its number.
+  // Commands. Each is answered by an Answer effect with its request number.
 
-  /** Makes this node a member of the cluster in which another one is. */
+  /** Joins the cluster of the target node. */
   public void join(long now, long request, NodeName target, boolean force) {
     ctx.now = Math.max(ctx.now, now);
     entering.join(request, target, force);
   }
 
-  /** Takes this node out of its cluster. */
   public void leave(long now, long request, boolean force) {
     ctx.now = Math.max(ctx.now, now);
     ctx.seek = List.of();
     remove(request, ctx.self, Removal.LEFT, force);
   }
 
-  /** Takes another node out. */
+  /** Removes another member. */
   public void forceLeave(long now, long request, NodeName name, boolean force) {
     ctx.now = Math.max(ctx.now, now);
     Optional<Member> member = ctx.roster().named(name);
@@ -245,10 +242,11 @@ public final class ClusterNode {
   }
 
   /**
-   * Goes on without the members that are not heard, although they are the majority: only right when
-   * they will never come back as they were.
+   * Forms a new cluster without the unreachable members, although they are the majority. This is
+   * safe only if they never return with their old state.
    *
-   * @param token from {@link ClusterStatus}, so that nobody does this by habit
+   * @param token from {@link ClusterStatus}; it changes with the roster, so the command cannot be
+   *     repeated by habit
    */
   public void goOnWithout(long now, long request, NodeName name, String token) {
     ctx.now = Math.max(ctx.now, now);
@@ -305,7 +303,7 @@ public final class ClusterNode {
     }
   }
 
-  /** Changes what all members agree on besides the list. */
+  /** Changes the settings that all members share. */
   public void share(long now, long request, SortedMap<String, Optional<String>> texts) {
     ctx.now = Math.max(ctx.now, now);
     if (!ctx.hearsMajority()) {
@@ -316,23 +314,19 @@ public final class ClusterNode {
     }
   }
 
-  /** Brings those up to date who are behind, where that does not happen by itself. */
+  /** Updates members with an outdated roster now, without waiting for autoheal. */
   public void heal(long now) {
     ctx.now = Math.max(ctx.now, now);
     upkeep.heal();
   }
 
-  /**
-   * Tells who is seen that votes by Redis Sentinel's rules.
-   *
-   * @param plain by id
-   */
+  /** Reports the ids of the live supervisors that vote by Redis Sentinel's rules. */
   public void met(long now, Collection<String> plain) {
     ctx.now = Math.max(ctx.now, now);
     upkeep.met(plain);
   }
 
-  /** Counts one no longer that votes without being a member, or may do so. */
+  /** Stops counting a voter that is not a member. */
   public void forget(long now, long request, String id) {
     ctx.now = Math.max(ctx.now, now);
     Change change = new Change.Forget(id);
@@ -346,7 +340,7 @@ public final class ClusterNode {
     }
   }
 
-  /** Whether this node looks for others, from now on and after a restart. */
+  /** Enables or disables discovery; the choice survives a restart. */
   public void discover(boolean looks) {
     ctx.away = !looks;
   }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster as one node sees it.
+ * A snapshot of the cluster as one node sees it.
  *
- * @param working whether a majority of the members is heard
- * @param away whether this node has left and waits for an order
- * @param joining the node that it asked to be let in
+ * @param working whether a majority of the members is reachable
+ * @param away whether this node has left its cluster, and discovery is disabled
+ * @param joining the node that it has asked to join
  */
 public record ClusterStatus(
     Member self,
@@ -19,14 +19,14 @@ public record ClusterStatus(
     List<Row> members) {
 
   /**
-   * One member.
+   * The status of one member.
    *
-   * @param silentMillis since when it is down; 0 when it runs
-   * @param version the list that it has; 0 when that is not known
+   * @param silentMillis how long it has been down; 0 if it is running
+   * @param version of its roster; 0 if unknown
    */
   public record Row(Member member, boolean isRunning, long silentMillis, long version) {}
 
-  /** What must be typed to go on without a majority; another one for each list. */
+  /** The token that an operator must enter to continue without a majority. */
   public static String token(Roster roster) {
     return Integer.toHexString((roster.cluster() + roster.version()).hashCode());
   }

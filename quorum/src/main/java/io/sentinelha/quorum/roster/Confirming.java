@@ -1,9 +1,9 @@
 package io.sentinelha.quorum.roster;
 
 /**
- * The end of a command that is agreed on and waits until the others have it too.
+ * A command whose change is agreed, and whose reply waits until the other members have it too.
  *
- * @param version of the list with the change
- * @param until when it ends in any case
+ * @param version of the roster that contains the change
+ * @param until when the reply is sent at the latest
  */
 record Confirming(long request, long version, long until) {}

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** What the parts of one {@link ClusterNode} share. Everything in here is a value. */
+/** The mutable state that the parts of one {@link ClusterNode} share. */
 final class Context {
 
   final Member self;
@@ -32,26 +32,26 @@ final class Context {
   Optional<Round> round = Optional.empty();
   long roundUntil;
 
-  /** The highest attempt that this node has heard of. */
+  /** The highest proposal number seen. */
   Attempt highest = Attempt.NONE;
 
   List<Wanted> wanted = List.of();
 
-  /** How many of them the present round is about: the first ones. */
+  /** How many pending changes, from the first on, the current round proposes. */
   int inRound;
 
   List<Confirming> confirming = List.of();
   long nextRoundAt;
 
-  /** Since when something is accepted of which it is not known whether it is agreed. */
+  /** When this node accepted a proposal whose outcome it does not know yet. */
   long acceptedAt;
 
-  /** Since when supervisors are seen that vote and are in no list, by id. */
+  /** By id, when each voter that is not in the roster was first seen. */
   SortedMap<String, Long> strangers = new TreeMap<>();
 
   SortedMap<NodeName, Sighting> sightings = new TreeMap<>();
 
-  /** How many others were found by the last search. */
+  /** How many other nodes the last discovery returned. */
   int sought;
 
   long beatAt;
@@ -86,12 +86,12 @@ final class Context {
     return ledger.roster();
   }
 
-  /** What is known of a cluster that this node has left. */
+  /** The saved state of a cluster that this node has left. */
   Optional<Ledger> former(String cluster) {
     return former.stream().filter(l -> l.roster().cluster().equals(cluster)).findFirst();
   }
 
-  /** Keeps an eye on those who are in the list, and nobody else. */
+  /** Tracks the health of exactly the other members of the roster. */
   void meetNeighbours() {
     SortedMap<String, Neighbour> after = new TreeMap<>();
     for (Member member : roster().members()) {
@@ -102,7 +102,6 @@ final class Context {
     neighbours = after;
   }
 
-  /** What is known of another member. */
   Neighbour neighbour(String id) {
     return neighbours.getOrDefault(id, Neighbour.unheard(now));
   }
@@ -111,7 +110,6 @@ final class Context {
     outputs.add(new Output.Send(to, new Letter(roster().cluster(), self, message)));
   }
 
-  /** To all members but this one. */
   void sendOthers(Message message) {
     roster().members().stream()
         .filter(m -> !m.id().equals(self.id()))
@@ -134,7 +132,7 @@ final class Context {
     outputs.add(new Output.News(event, words));
   }
 
-  /** How many members are heard, this one included. */
+  /** The number of reachable members, including this one. */
   int running() {
     int others = (int) neighbours.values().stream().filter(n -> !n.isDown()).count();
     return roster().has(self.id()) ? others + 1 : others;
@@ -144,7 +142,7 @@ final class Context {
     return roster().exists() && running() >= roster().majority();
   }
 
-  /** Whether all members that are heard have a version of the list, or a later one. */
+  /** Whether all reachable members have this roster version or a later one. */
   boolean allHave(long version) {
     return neighbours.values().stream()
         .filter(n -> !n.isDown())
@@ -152,8 +150,8 @@ final class Context {
   }
 
   /**
-   * Whether this is the first in the list that runs and has the present version: the one that acts
-   * where one is enough.
+   * Whether this is the first reachable, up-to-date member of the roster. That member does the
+   * tasks that only one needs to do.
    */
   boolean leads() {
     for (Member member : roster().members()) {

@@ -7,25 +7,27 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Has changes agreed, one after another, and helps others to. */
+/**
+ * Agrees on roster changes, one version at a time, with single-decree Paxos. It proposes this
+ * node's pending changes and passes other proposers' requests to the local acceptor.
+ */
 final class Council {
 
-  /** How long one attempt waits for answers. */
   private static final long ROUND_MILLIS = 1_000;
 
-  /** How long a command waits for its change. */
+  /** How long a command waits for its change to be agreed. */
   private static final long PATIENCE_MILLIS = 10_000;
 
-  /** How long after it was accepted somebody asks what became of a change. */
+  /** An accepted proposal whose outcome is still unknown after this time is proposed again. */
   private static final long DOUBT_MILLIS = 2_000;
 
-  /** How long the end of a command waits for members that are slow to hear of it. */
+  /** How long a reply waits for slow members to learn of the change. */
   private static final long CONFIRM_MILLIS = 1_000;
 
-  /** How long an attempt of somebody else may take before this node makes one of its own. */
+  /** How long this node waits for another proposer before it starts a round of its own. */
   private static final long COURTESY_MILLIS = 500;
 
-  /** Two who try at once do not do so again in the same moment. */
+  /** Random delay that keeps two proposers from colliding again. */
   private static final int SPREAD_MILLIS = 200;
 
   private final Context ctx;
@@ -36,7 +38,7 @@ final class Council {
     this.installation = installation;
   }
 
-  /** A change that a command, a newcomer or this node itself wants. */
+  /** Queues a change; {@code request} is 0 if no command waits for it. */
   void want(Change change, long request, Optional<Member> joiner) {
     boolean known = ctx.wanted.stream().anyMatch(w -> w.change().equals(change));
     if (known && request == 0) {
@@ -48,7 +50,7 @@ final class Council {
     tick();
   }
 
-  /** Founds a cluster with those who are in none either, as soon as so many agree. */
+  /** Proposes a new cluster to nodes that have none; {@code needed} nodes must agree. */
   void found(List<NodeName> others, int needed) {
     if (ctx.round.isEmpty() && ctx.now >= ctx.nextRoundAt) {
       Change change = new Change.Found(installation.newCluster(), List.of(), new TreeMap<>());
@@ -75,7 +77,7 @@ final class Council {
     }
   }
 
-  /** Several texts are agreed on as easily as one. */
+  /** Proposes the first pending change, merging consecutive changes of shared settings. */
   private void propose() {
     Change first = ctx.wanted.get(0).change();
     int count = 1;
@@ -102,7 +104,7 @@ final class Council {
     tellAll(ctx.round.orElseThrow().question());
   }
 
-  /** Tells all who vote on the next version; this node answers itself at once. */
+  /** Sends to all acceptors; the local one answers at once. */
   private void tellAll(Message.Agreement message) {
     ctx.sendOthers(message);
     vote(message);
@@ -118,7 +120,7 @@ final class Council {
     ctx.nextRoundAt = ctx.now + ctx.random.nextInt(SPREAD_MILLIS);
   }
 
-  /** Ends what has come true or cannot any more. What is being asked about waits for its answer. */
+  /** Completes pending changes that took effect or no longer can, except those being proposed. */
   private void settle() {
     List<Wanted> rest = new ArrayList<>();
     for (int i = 0; i < ctx.wanted.size(); i++) {
@@ -175,7 +177,6 @@ final class Council {
     wanted.joiner().ifPresent(who -> ctx.send(who.name(), new Message.Sorry(refusal, why)));
   }
 
-  /** Takes a message about agreeing on the next version of this cluster's list. */
   void hear(Member from, Message.Agreement message) {
     if (message instanceof Message.Prepare prepare) {
       note(prepare.attempt());
@@ -197,7 +198,7 @@ final class Council {
         && agreed.version() == ctx.ledger.next()
         && ctx.roster().objection(agreed.change()).isEmpty()) {
       installation.next(ctx.roster().with(agreed.change(), agreed.floor()));
-      ctx.nextRoundAt = ctx.now + ctx.random.nextInt(SPREAD_MILLIS); // Now it is anybody's turn.
+      ctx.nextRoundAt = ctx.now + ctx.random.nextInt(SPREAD_MILLIS);
     }
   }
 
@@ -289,8 +290,8 @@ final class Council {
   }
 
   /**
-   * Ends commands whose change all members have that are heard, so that the next command may go to
-   * any of them.
+   * Answers the commands whose change has reached all reachable members, so that the operator can
+   * send the next command to any of them.
    */
   void confirm() {
     List<Confirming> rest = new ArrayList<>();
@@ -312,7 +313,7 @@ final class Council {
     if (about.isEmpty()) {
       return;
     }
-    if (refused.have() + 1 < refused.version()) { // It has missed something.
+    if (refused.have() + 1 < refused.version()) { // The acceptor has missed a version.
       ctx.send(from.name(), new Message.Install(ctx.roster()));
       Message again = about.get().proposal().<Message>map(p -> p).orElseGet(about.get()::question);
       ctx.send(from.name(), again);

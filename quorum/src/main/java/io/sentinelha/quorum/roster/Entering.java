@@ -3,14 +3,15 @@ package io.sentinelha.quorum.roster;
 import java.util.Optional;
 
 /**
- * Joins another cluster, and lets others into this one.
+ * Both sides of the handshake by which a node joins a cluster.
  *
  * <pre>
- * the one who joins                     a member
- * Ask ────────────────────────────────→ Welcome: nothing has happened yet
- * leaves its old cluster, pledges itself
- * Ready ──────────────────────────────→ has it agreed that there is one member more
- * takes the list and all that goes with it ←──────── Install
+ * joining node                           member
+ * JoinRequest ─────────────────────────→
+ * nothing has changed yet ←───────────── JoinOffer
+ * leaves its old cluster, saves a pledge
+ * JoinReady ───────────────────────────→ proposes to add the node
+ * adopts the roster and settings ←────── Install
  * </pre>
  */
 final class Entering {
@@ -24,7 +25,7 @@ final class Entering {
   Entering(Context ctx, Council council) {
     this.ctx = ctx;
     this.council = council;
-    // What was promised before a restart is still true.
+    // A pledge saved before a restart still holds, so the join resumes.
     ctx.pledge.ifPresent(
         pledge ->
             pledge.members().stream()
@@ -58,7 +59,7 @@ final class Entering {
     } else if (roster.members().size() > 1 && !ctx.hearsMajority() && !force) {
       ctx.answer(request, Refusal.OLD_CLUSTER_NO_QUORUM, council.noMajority());
     } else {
-      ctx.pledge = Optional.empty(); // If a cluster that was lost comes back, it counts one more.
+      ctx.pledge = Optional.empty(); // If the pledged cluster returns, it may count this node.
       ctx.entry =
           Optional.of(
               new Entry(
@@ -117,14 +118,13 @@ final class Entering {
     ctx.entry = Optional.empty();
   }
 
-  /** A node cannot be reached, for a reason that a person can do something about. */
   void unreachable(NodeName node, String why) {
     ctx.entry
         .filter(e -> e.phase() == Entry.Phase.ASKING && e.target().equals(node))
         .ifPresent(e -> fail(e, Refusal.NODE_DOWN, why));
   }
 
-  // As the one who joins.
+  // The joining side.
 
   void welcomed(Member by, Message.Welcome welcome) {
     Optional<Entry> asking =
@@ -139,7 +139,7 @@ final class Entering {
     Entry entry = asking.get().welcomed(new Saved.Pledge(welcome.cluster(), welcome.members()));
     if (ctx.roster().members().size() > 1 && !entry.force()) {
       ctx.entry = Optional.of(entry.at(Entry.Phase.LEAVING, ctx.now + PATIENCE_MILLIS));
-      ctx.seek = welcome.members(); // If this node is killed now, it may have left when it is back.
+      ctx.seek = welcome.members(); // Lets the join resume if this node crashes after leaving.
       council.want(new Change.Remove(ctx.self.id(), Removal.LEFT), 0, Optional.empty());
     } else {
       ready(entry);
@@ -158,7 +158,7 @@ final class Entering {
         .ifPresent(e -> fail(e, sorry.refusal(), by.name() + ": " + sorry.why()));
   }
 
-  // As a member.
+  // The member's side.
 
   void asked(Member who) {
     if (!ctx.roster().exists() || !ctx.hearsMajority()) {
@@ -170,7 +170,7 @@ final class Entering {
         ctx.entry
             .filter(e -> e.phase() == Entry.Phase.ASKING && e.target().equals(who.name()))
             .isPresent();
-    if (crossing && ctx.self.id().compareTo(who.id()) < 0) { // One of the two must stay.
+    if (crossing && ctx.self.id().compareTo(who.id()) < 0) { // Each wants to join the other.
       Entry given = ctx.entry.orElseThrow();
       ctx.entry = Optional.empty();
       ctx.answer(given.request());

@@ -3,15 +3,13 @@ package io.sentinelha.quorum.roster;
 import java.util.Optional;
 
 /**
- * This node's way into another cluster.
+ * The progress of this node's attempt to join another cluster.
  *
- * @param target whom it asks
- * @param request the command that wants it; 0 when it is not a command, or no longer waits
- * @param force whether the old cluster need not agree that it goes
- * @param phase how far it has come
- * @param until when the present phase is given up, or the command told that it takes longer
- * @param nextAt when to say it again
- * @param welcome what the other cluster has said to it
+ * @param request the waiting command; 0 if there is none
+ * @param force whether to leave without the old cluster's agreement
+ * @param until when the current phase times out
+ * @param nextAt when to resend the last message
+ * @param welcome the other cluster's offer, once received
  */
 record Entry(
     NodeName target,
@@ -23,11 +21,11 @@ record Entry(
     Optional<Saved.Pledge> welcome) {
 
   enum Phase {
-    /** Nothing has been promised: if there is no answer, everything is as before. */
+    /** Waiting for an offer; a timeout leaves everything unchanged. */
     ASKING,
-    /** The old cluster is agreeing that this node goes. */
+    /** Waiting for the old cluster to remove this node. */
     LEAVING,
-    /** This node has pledged itself, and may be a member already. */
+    /** The pledge is made, and this node may already be a member. */
     READY
   }
 
@@ -43,7 +41,7 @@ record Entry(
     return new Entry(target, request, force, phase, until, next, welcome);
   }
 
-  /** Whether it waits for the other cluster, and nobody for it. */
+  /** Whether the join continues in the background, with no command waiting. */
   boolean isUnattended() {
     return phase == Phase.READY && request == 0;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Puts another list in the place of the one that counted until now. */
+/** Replaces the current roster: with a newer version, that of another cluster, or none. */
 final class Installation {
 
   private static final int ID_BYTES = 16;
@@ -19,7 +19,7 @@ final class Installation {
     this.ctx = ctx;
   }
 
-  /** This node alone is a cluster, until it joins another. */
+  /** Creates a cluster with this node as its only member. */
   void found(SortedMap<String, String> shared) {
     Change alone = new Change.Found(newCluster(), List.of(ctx.self), shared);
     put(Roster.NONE.with(alone, ctx.around.voted()));
@@ -31,7 +31,7 @@ final class Installation {
     return HexFormat.of().formatHex(id);
   }
 
-  /** A newer version of this cluster's list. */
+  /** Installs a newer version of this cluster's roster. */
   void next(Roster next) {
     if (next.version() <= ctx.roster().version()) {
       return;
@@ -44,7 +44,7 @@ final class Installation {
     ctx.outputs.add(new Output.Installed(next, false));
   }
 
-  /** The list of another cluster, which has this node in it. */
+  /** Installs the roster of the cluster that this node has joined. */
   void enter(Roster next) {
     ctx.pledge = Optional.empty();
     ctx.away = false;
@@ -62,20 +62,20 @@ final class Installation {
   }
 
   /**
-   * What is left of a cluster goes on as another one, without the agreement of those who are gone.
-   * Epochs in which they may still elect somebody are left behind.
+   * Continues as a new cluster without the agreement of the lost members. Its floor skips the
+   * epochs in which they may still elect a leader.
    */
   void decree(Roster next) {
     remember(ctx.ledger);
-    ctx.away = next.members().size() == 1; // Those who were given up do not get it back by calling.
+    ctx.away = next.members().size() == 1; // Discovery must not rejoin the abandoned members.
     put(next);
     ctx.outputs.add(new Output.Installed(next, false));
     ctx.news("+cluster-decree", next.members().size() + " members go on without the others");
   }
 
-  /** Keeps what is known of a cluster that this node leaves. */
+  /** Keeps the acceptor state of a cluster that this node leaves. */
   private void remember(Ledger left) {
-    if (left.roster().version() > 1) { // Otherwise nobody else was ever in it.
+    if (left.roster().version() > 1) { // Otherwise it never had another member.
       List<Ledger> all = new ArrayList<>(ctx.former);
       all.removeIf(l -> l.roster().cluster().equals(left.roster().cluster()));
       all.add(left);
@@ -84,7 +84,7 @@ final class Installation {
     }
   }
 
-  /** This node is no member any more: it must not act as if it were. */
+  /** Handles this node's removal from the cluster. */
   private void standDown(Roster last) {
     Removal why = last.tombstone(ctx.self.id()).map(Tombstone::why).orElse(Removal.FORCED);
     for (Wanted wanted : ctx.wanted) {
@@ -104,7 +104,7 @@ final class Installation {
       return;
     }
     ctx.away = why != Removal.CLEANED;
-    if (why != Removal.LEFT) { // Who has left may have another cluster in mind.
+    if (why != Removal.LEFT) { // A node that left may be joining another cluster.
       ctx.seek = ctx.away ? List.of() : last.members().stream().map(Member::name).toList();
     }
     if (ctx.rules.searches()) {

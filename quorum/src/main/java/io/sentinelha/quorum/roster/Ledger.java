@@ -6,35 +6,34 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one member has promised about the next version of the list. It must be on disk before
- * anybody hears of it.
+ * The Paxos acceptor state for the next version of the roster. It must be on disk before a reply
+ * that depends on it is sent. The component names are part of the cluster file.
  *
- * @param roster the last version that is known to be agreed
- * @param promised no lower attempt at the next version counts
- * @param accepted what was last taken for the next version; it may be agreed already
+ * @param roster the last version known to be agreed
+ * @param promised lower proposal numbers are refused
+ * @param accepted the last proposal accepted for the next version; it may already be agreed
  */
 public record Ledger(Roster roster, Attempt promised, Optional<Acceptance> accepted) {
 
-  /** What was taken in one attempt. */
+  /** An accepted proposal. */
   public record Acceptance(Attempt attempt, Change change, Epoch floor) {}
 
-  /** An answer, and the ledger in which it is true. */
+  /** A reply, and the acceptor state to save before sending it. */
   record Entry(Ledger ledger, Message.Agreement answer) {}
 
   public static final Ledger EMPTY = of(Roster.NONE);
 
-  /** A list about whose successor nothing has been promised. */
+  /** The state with no promise about the roster's next version. */
   public static Ledger of(Roster roster) {
     return new Ledger(roster, Attempt.NONE, Optional.empty());
   }
 
-  /** The version that is agreed on next. */
   long next() {
     return roster.version() + 1;
   }
 
   /**
-   * Answers one who wants to propose.
+   * Paxos phase 1: answers a prepare request.
    *
    * @param voted the highest epoch in which this member has voted
    */
@@ -47,9 +46,9 @@ public record Ledger(Roster roster, Attempt promised, Optional<Acceptance> accep
         new Message.Promise(asked.version(), asked.attempt(), accepted, voted, offer));
   }
 
-  /** Answers one who proposes. */
+  /** Paxos phase 2: answers an accept request. */
   Entry accept(Message.Accept asked, Epoch voted) {
-    // Votes in later epochs than those that end with the change were given among the old voters.
+    // The floor must cover every epoch in which this member has voted among the old voters.
     boolean tooLow = asked.change().changesVoters() && voted.isAfter(asked.floor());
     boolean isOutdated = asked.version() != next() || asked.attempt().compareTo(promised) < 0;
     if (isOutdated || tooLow || roster.objection(asked.change()).isPresent()) {
@@ -65,21 +64,20 @@ public record Ledger(Roster roster, Attempt promised, Optional<Acceptance> accep
     return new Message.Refused(version, attempt, promised, roster.version());
   }
 
-  /** With a version that is agreed; this one if it is no newer than what is known. */
+  /** Moves to an agreed roster, unless this state already has that version or a later one. */
   Ledger with(Roster agreed) {
     boolean newer =
         !agreed.cluster().equals(roster.cluster()) || agreed.version() > roster.version();
     return newer ? of(agreed) : this;
   }
 
-  /** See {@link Franchise#mayVote}. */
   public boolean mayVote(String voter, String candidate, long electorate, Epoch epoch) {
     List<String> voters = roster.members().stream().map(Member::id).toList();
     return new Franchise(roster.electorate(), roster.floor(), voters, roster.plain(), isChanging())
         .mayVote(voter, candidate, electorate, epoch);
   }
 
-  /** Whether other voters may have been agreed already, without this member knowing. */
+  /** Whether a change of the voters may have been agreed without this member knowing. */
   public boolean isChanging() {
     return accepted.filter(a -> a.change().changesVoters()).isPresent();
   }

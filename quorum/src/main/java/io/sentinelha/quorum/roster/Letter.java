@@ -1,9 +1,8 @@
 package io.sentinelha.quorum.roster;
 
 /**
- * A message with what every message says.
+ * A message with its sender. The component names are part of the wire format.
  *
- * @param cluster the sender's; empty when it is in none
- * @param from who sends it
+ * @param cluster the id of the sender's cluster; empty if it has none
  */
 public record Letter(String cluster, Member from, Message message) {}

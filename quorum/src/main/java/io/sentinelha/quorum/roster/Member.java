@@ -1,9 +1,8 @@
 package io.sentinelha.quorum.roster;
 
 /**
- * One who votes.
+ * A supervisor that is a voting member of a cluster.
  *
- * @param name where the others find it
- * @param id of this supervisor; one that lost its disk is another, whatever it is called
+ * @param id the supervisor's id; after losing its disk it has a new id and is a different member
  */
 public record Member(NodeName name, String id) {}

@@ -6,33 +6,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** What the supervisors of a cluster tell each other about it. */
+/**
+ * The membership messages that supervisors exchange over the cluster bus. The component names are
+ * part of the wire format.
+ */
 public sealed interface Message {
 
   /**
-   * What is about agreeing on one version of the list.
+   * The Paxos messages that agree on one version of the roster.
    *
    * <pre>
-   * one member            the others
-   * Prepare ────────────→ Promise   (a majority: nobody else's older attempt counts any more)
-   * Accept  ────────────→ Accepted  (a majority: it is agreed)
+   * proposer              acceptors
+   * Prepare ────────────→ Promise   (from a majority: lower proposals can no longer win)
+   * Accept  ────────────→ Accepted  (from a majority: the change is agreed)
    * Agreed  ────────────→
    * </pre>
    */
   sealed interface Agreement extends Message {
-    /** The version that is being agreed on. */
     long version();
   }
 
-  /** Asks for leave to propose. */
   record Prepare(long version, Attempt attempt) implements Agreement {}
 
   /**
-   * Gives it, and gives up all lower attempts.
+   * Promises to refuse lower proposal numbers.
    *
-   * @param accepted what was accepted in an earlier attempt and may be agreed already
+   * @param accepted an earlier accepted proposal, which may already be agreed
    * @param voted the highest epoch in which the sender has voted
-   * @param offer who sends it, while there is no list that says so
+   * @param offer identifies the sender while a cluster is being founded
    */
   record Promise(
       long version,
@@ -42,35 +43,33 @@ public sealed interface Message {
       Optional<Offer> offer)
       implements Agreement {}
 
-  /** One who would be a founder, with what it would bring along. */
+  /** A founding member, with the settings that it brings into the new cluster. */
   record Offer(Member member, SortedMap<String, String> shared) {}
 
-  /** Proposes a change. */
   record Accept(long version, Attempt attempt, Change change, Epoch floor) implements Agreement {}
 
-  /** Takes it. */
   record Accepted(long version, Attempt attempt) implements Agreement {}
 
   /**
-   * Refuses either.
+   * Refuses a Prepare or an Accept.
    *
-   * @param promised a higher attempt that was promised to somebody
-   * @param have the version that the sender has
+   * @param promised the highest proposal number that the sender has promised
+   * @param have the sender's roster version
    */
   record Refused(long version, Attempt attempt, Attempt promised, long have) implements Agreement {}
 
-  /** A majority has taken it. */
+  /** Announces that a majority has accepted the change. */
   record Agreed(long version, Change change, Epoch floor) implements Agreement {}
 
-  /** The whole list, for one who does not have the version before. */
+  /** The whole roster, for a node that lacks the previous version. */
   record Install(Roster roster) implements Message {}
 
   /**
-   * A sign of life.
+   * A heartbeat.
    *
-   * @param version of the sender's list
-   * @param port where it serves clients, at {@code host}
-   * @param down whom the sender does not hear, by id, since how many milliseconds
+   * @param version of the sender's roster
+   * @param port where the sender serves clients, at {@code host}
+   * @param down by id, how many milliseconds each unreachable member has been silent
    */
   record Beat(long version, String host, int port, Map<String, Long> down) implements Message {
     public Beat {
@@ -78,35 +77,35 @@ public sealed interface Message {
     }
   }
 
-  /** Is anybody there? Sent to names that were discovered. */
+  /** Asks a discovered node for its state. */
   record Hail() implements Message {}
 
   /**
-   * The answer.
+   * The reply to a probe.
    *
-   * @param members of the sender's list; 0 when it has none
-   * @param working whether it hears a majority of them
-   * @param born when it started, by its own clock: the older one of two stays
+   * @param members the size of the sender's roster; 0 if it has none
+   * @param working whether the sender reaches a majority of them
+   * @param born its start time by its own clock; of two single nodes, the younger joins the older
    */
   record Present(int members, boolean working, long born) implements Message {}
 
-  /** Asks to be let in. Nothing has happened yet when this is answered. */
+  /** Asks to join the receiver's cluster; changes nothing yet. */
   record Ask() implements Message {}
 
-  /** The sender may come: it tells these when it is ready. */
+  /** Allows the join, and lists the members to notify when the node is ready. */
   record Welcome(String cluster, List<NodeName> members) implements Message {
     public Welcome {
       members = List.copyOf(members);
     }
   }
 
-  /** It may not. */
+  /** Refuses a join. */
   record Sorry(Refusal refusal, String why) implements Message {}
 
   /**
-   * The one who asked will take the list of the cluster in place of everything that it has.
+   * Asks to be added: the sender is ready to replace its roster and settings with the cluster's.
    *
-   * @param cluster that it was welcomed to; who was a member of it may have gone on to another one
+   * @param cluster the one that made the offer; the receiver may have moved to another since
    */
   record Ready(String cluster) implements Message {}
 }

@@ -3,12 +3,11 @@ package io.sentinelha.quorum.roster;
 import java.util.Optional;
 
 /**
- * Another member as this one hears it.
+ * Whether another member is up or down, judged by its heartbeats.
  *
- * @param heardAt when it last said anything; or when this node began to listen
- * @param isDown whether that is too long ago
- * @param returnedAt when it came back after having been down; {@link #NEVER} if it was not
- * @param beat what it said last
+ * @param heardAt the time of its last heartbeat, or when tracking began
+ * @param returnedAt when it last came back after being down; {@link #NEVER} if it never was
+ * @param beat its last heartbeat
  */
 record Neighbour(long heardAt, boolean isDown, long returnedAt, Optional<Message.Beat> beat) {
 
@@ -28,7 +27,7 @@ record Neighbour(long heardAt, boolean isDown, long returnedAt, Optional<Message
         : new Neighbour(heardAt, true, returnedAt, beat);
   }
 
-  /** After this node itself was away: nobody's silence counts that it could not have heard. */
+  /** Restarts the timeout after this node was paused and could not receive heartbeats. */
   Neighbour forgiven(long now) {
     return new Neighbour(now, isDown, returnedAt, beat);
   }

@@ -5,16 +5,16 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * What a supervisor is called in its cluster: {@code Name@Host}, or {@code Name@Host:Port} where
- * others cannot work the port out.
+ * The name of a supervisor in its cluster: {@code Name@Host}, or {@code Name@Host:Port} with an
+ * explicit bus port.
  *
  * @param name letters, digits, {@code _} and {@code -}
  * @param host an IP address or a name with a dot in it, in lower case and without brackets
- * @param port where the node listens for the cluster; 0 when that follows from the name
+ * @param port of the cluster bus; 0 if it is derived from the name
  */
 public record NodeName(String name, String host, int port) implements Comparable<NodeName> {
 
-  /** The most characters of a name as text: as many as a DNS name may have, twice. */
+  /** The maximum length of name and host together: twice that of a DNS name. */
   public static final int LONGEST = 510;
 
   private static final int HIGHEST_PORT = 65_535;

@@ -3,28 +3,28 @@ package io.sentinelha.quorum.roster;
 import java.util.Optional;
 
 /**
- * What is to be done, in this order. What {@link ClusterNode#saved()} says must be on disk before
- * any of it leaves the supervisor.
+ * An effect that {@link ClusterNode} asks its caller to carry out. {@link ClusterNode#saved()} must
+ * be on disk before an effect leaves the supervisor.
  */
 public sealed interface Output {
 
   record Send(NodeName to, Letter letter) implements Output {}
 
   /**
-   * The end of a command.
+   * The result of a command.
    *
-   * @param refusal empty when it was carried out
-   * @param words for a person; may be empty
+   * @param refusal empty on success
+   * @param words the error message; may be empty
    */
   record Answer(long request, Optional<Refusal> refusal, String words) implements Output {}
 
   /**
-   * Another list counts from now on.
+   * A new roster is in force.
    *
-   * @param anew whether it is another cluster's, or none: everything that the old one brought goes
+   * @param anew whether this node changed or left its cluster, which discards the shared settings
    */
   record Installed(Roster roster, boolean anew) implements Output {}
 
-  /** Something worth an event. */
+  /** An event to log and publish. */
   record News(String event, String words) implements Output {}
 }

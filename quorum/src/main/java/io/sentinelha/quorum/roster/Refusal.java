@@ -1,25 +1,25 @@
 package io.sentinelha.quorum.roster;
 
-/** Why a command about the cluster was not carried out. */
+/** Why a cluster command failed. The constant names are error codes in replies and on the wire. */
 public enum Refusal {
-  /** It names the node that it was given to. */
+  /** The command names the node that received it. */
   IGNORED,
   ALREADY_IN_CLUSTER,
   NOT_IN_CLUSTER,
-  /** The other one cannot be reached, or does not let this one in. */
+  /** The other node is unreachable or rejects the connection. */
   NODE_DOWN,
-  /** No majority agrees. */
+  /** No majority of the members is reachable. */
   NO_QUORUM,
-  /** The cluster that would be left has no majority that could agree to that. */
+  /** The cluster to be left has no majority that could agree. */
   OLD_CLUSTER_NO_QUORUM,
-  /** Fewer members would be left than a master's quorum asks for. */
+  /** Fewer members would remain than a master's quorum requires. */
   QUORUM_TOO_HIGH,
-  /** Supervisors that know nothing of the list would go on counting who is removed. */
+  /** Redis Sentinels also vote, and would keep counting the removed member. */
   MIXED,
-  /** Something else is under way. */
+  /** Another operation is in progress. */
   BUSY,
-  /** This supervisor was not told of any cluster. */
+  /** This supervisor is not configured for a cluster. */
   NO_CLUSTER,
-  /** It may or may not have happened: it ends by itself. */
+  /** The command timed out, but may still take effect. */
   UNDECIDED
 }

@@ -1,13 +1,13 @@
 package io.sentinelha.quorum.roster;
 
-/** Why somebody is no longer a member. */
+/** Why a member was removed. The constant names are part of the cluster file. */
 public enum Removal {
-  /** It wanted to go. */
+  /** It asked to leave. */
   LEFT,
-  /** Somebody ordered it. */
+  /** An operator removed it. */
   FORCED,
-  /** It was down for too long: it may come back by itself. */
+  /** Autoclean removed it after a long downtime; it may rejoin automatically. */
   CLEANED,
-  /** Another one took its name: the disk was lost. */
+  /** A node with a new id took its name, after the loss of its disk. */
   REPLACED
 }

@@ -10,18 +10,18 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * One version of the list of members.
+ * One version of a cluster's member list and shared settings. The component names are part of the
+ * cluster file and the wire format.
  *
- * @param cluster the id that its founders gave it; empty before there is a list
- * @param version counted from 1; 0 when there is no list yet
+ * @param cluster the cluster's random id; empty if there is no cluster yet
+ * @param version counted from 1; 0 if there is no cluster yet
  * @param electorate the version in which the voters last changed
- * @param floor the last epoch in which votes among earlier voters may have been given: there will
- *     be no more votes in it
- * @param members in the order in which they came
- * @param plain by id, those who vote without being members: redis-sentinels, and whom they may
- *     still count although they were removed
- * @param removed the last of those who were members, the latest at the end
- * @param shared what else the members agree on, by key
+ * @param floor the last epoch in which earlier voters may have voted; no more votes are given in it
+ * @param members in the order in which they joined
+ * @param plain the ids of voters that are not members: Redis Sentinels, and removed members that
+ *     those may still count
+ * @param removed the most recently removed members, oldest first
+ * @param shared the settings that all members share, by key
  */
 public record Roster(
     String cluster,
@@ -33,12 +33,11 @@ public record Roster(
     List<Tombstone> removed,
     SortedMap<String, String> shared) {
 
-  /** Before there is one. */
   public static final Roster NONE =
       new Roster(
           "", 0, 0, Epoch.ZERO, List.of(), List.of(), List.of(), Collections.emptySortedMap());
 
-  /** More members than anybody needs make every election slower. */
+  /** A limit, because each member makes elections slower. */
   public static final int MOST_MEMBERS = 99;
 
   private static final int REMEMBERED = 64;
@@ -66,12 +65,12 @@ public record Roster(
     return member(id).isPresent();
   }
 
-  /** Why somebody who was a member is none; empty when that is not known any more. */
+  /** The record of a member's removal, if it is still kept. */
   public Optional<Tombstone> tombstone(String id) {
     return removed.stream().filter(t -> t.member().id().equals(id)).reduce((a, b) -> b);
   }
 
-  /** Whether supervisors vote here that know nothing of this list. */
+  /** Whether there are voters that do not know the roster, such as Redis Sentinels. */
   public boolean isMixed() {
     return !plain.isEmpty();
   }
@@ -81,7 +80,7 @@ public record Roster(
     return Ballot.majority(members.size());
   }
 
-  /** Why a change would make no sense now; empty when it would. */
+  /** Why the change is invalid for this version; empty if it is valid. */
   public Optional<String> objection(Change change) {
     if (change instanceof Change.Found) {
       return exists() ? Optional.of("the cluster exists") : Optional.empty();
@@ -118,10 +117,10 @@ public record Roster(
   }
 
   /**
-   * The next version.
+   * Applies a change and returns the next version.
    *
-   * @param at the highest epoch in which one of those who agreed has voted
-   * @throws IllegalArgumentException if the change makes no sense now
+   * @param at the highest epoch in which any of the agreeing members has voted
+   * @throws IllegalArgumentException if the change is invalid
    */
   public Roster with(Change change, Epoch at) {
     objection(change)
@@ -159,7 +158,7 @@ public record Roster(
     } else if (change instanceof Change.Forget forget) {
       others.remove(forget.id());
     }
-    if (isMixed()) { // Redis Sentinel forgets nobody by itself.
+    if (isMixed()) { // Redis Sentinel keeps counting removed peers until SENTINEL RESET.
       members.stream().map(Member::id).filter(id -> !isIn(after, id)).forEach(others::add);
     }
     List<Tombstone> kept = gone.subList(Math.max(0, gone.size() - REMEMBERED), gone.size());

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One member's attempt to have a change agreed as the next version. If another change may have been
- * agreed already, that one is brought to its end instead.
+ * The proposer's state in one Paxos round for the next roster version. If another change may
+ * already be agreed, the round completes that change instead.
  *
- * @param wanted what is proposed if nothing stands against it
- * @param needed how many must agree
- * @param promises by the id of the one who gave it
- * @param proposal what a majority lets be proposed; empty before
- * @param accepted who has taken it
+ * @param wanted the change to propose if no acceptor reports an earlier one
+ * @param needed the quorum size
+ * @param promises by acceptor id
+ * @param proposal empty until a quorum has promised
+ * @param accepted the ids of the acceptors that accepted the proposal
  */
 record Round(
     long version,
@@ -48,7 +48,7 @@ record Round(
     return otherVersion == version && otherAttempt.equals(attempt);
   }
 
-  /** Counts a promise; with the last one that is needed there is a proposal. */
+  /** Counts a promise, and chooses the proposal once a quorum has promised. */
   Round promised(String from, Message.Promise promise) {
     if (!isAbout(promise.version(), promise.attempt()) || proposal.isPresent()) {
       return this;
@@ -73,7 +73,7 @@ record Round(
     return new Message.Accept(version, attempt, change, floor);
   }
 
-  /** Those who agree to found a cluster are its first members. */
+  /** The nodes that promise in a founding round become the first members. */
   private Change founders(List<Message.Promise> all) {
     if (!(wanted instanceof Change.Found found)) {
       return wanted;
@@ -97,7 +97,7 @@ record Round(
     return new Round(version, attempt, wanted, needed, promises, proposal, more);
   }
 
-  /** What is agreed with the last answer that was needed. */
+  /** The agreed change, once a quorum has accepted it. */
   Optional<Message.Agreed> agreed() {
     return accepted.size() < needed
         ? Optional.empty()

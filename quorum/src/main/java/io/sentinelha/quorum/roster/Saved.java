@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a supervisor must not forget about its cluster.
+ * The membership state that a supervisor keeps on disk. The component names are part of the cluster
+ * file.
  *
- * @param pledge the cluster that it has said it will be a member of; it may have been let in
- *     already
- * @param away whether it has left and does not look for others until it is told to
- * @param seek where it goes back to by itself
- * @param former what it knows and has promised of clusters that it has left: if it comes back, it
- *     must not be as one who never heard of it
+ * @param pledge the cluster that it has committed to join; it may already have been added
+ * @param away whether discovery is disabled, as it is after leaving a cluster
+ * @param seek the nodes that it rejoins automatically
+ * @param former its acceptor state in clusters that it has left; those promises still hold if it
+ *     returns
  * @param silence the last epoch in which it may have voted in another cluster; it does not vote in
- *     it again
+ *     that epoch again
  */
 public record Saved(
     Ledger ledger,
@@ -24,14 +24,9 @@ public record Saved(
     List<Ledger> former,
     Epoch silence) {
 
-  /** More clusters than anybody goes back to. */
   static final int MOST_FORMER = 8;
 
-  /**
-   * A word that was given.
-   *
-   * @param members whom to ask what became of it
-   */
+  /** A commitment to join a cluster, whose members are asked until the join completes. */
   public record Pledge(String cluster, List<NodeName> members) {
     public Pledge {
       members = List.copyOf(members);
@@ -41,7 +36,7 @@ public record Saved(
   public static final Saved NOTHING =
       new Saved(Ledger.EMPTY, Optional.empty(), false, List.of(), List.of(), Epoch.ZERO);
 
-  /** Whether it was in a cluster and is in none: what it watched went with that. */
+  /** Whether it has left a cluster without joining another, and so monitors no masters. */
   public boolean isOut() {
     return !ledger.roster().exists() && !former.isEmpty() && pledge.isEmpty();
   }

@@ -8,17 +8,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Deals with those who were discovered: a node that is alone joins them, or founds a cluster with
- * them. Discovery never removes anybody.
+ * Forms a cluster from discovered nodes: a node that is alone joins an existing cluster, or founds
+ * one with the others. Discovery never removes a member.
  */
 final class Search {
 
-  /** How long somebody who answered counts as there. */
+  /** How long the reply to a probe stays valid. */
   private static final long PRESENT_MILLIS = 15_000;
 
   /**
-   * How long a new node waits for all who were found: a cluster that two of three have founded
-   * cannot let the third one in when one of them dies.
+   * How long a new node waits for all discovered nodes. A cluster founded by two of three cannot
+   * add the third if one of the two fails.
    */
   private static final long TOGETHER_MILLIS = 5_000;
 
@@ -32,11 +32,10 @@ final class Search {
     this.entering = entering;
   }
 
-  /** Somebody was looked for, and these names came out. */
   void found(List<NodeName> names) {
     boolean isAlone = ctx.roster().members().size() <= 1;
     if (ctx.away && !ctx.seek.isEmpty() && isAlone && ctx.entry.isEmpty()) {
-      // It was on its way there when it was killed.
+      // Resume a join that a crash interrupted.
       entering.join(0, ctx.seek.get(ctx.random.nextInt(ctx.seek.size())), false);
       return;
     }
@@ -55,7 +54,7 @@ final class Search {
 
   void hailed(Member by) {
     boolean isLone = ctx.roster().members().size() <= 1;
-    boolean waits = ctx.roster().exists() && ctx.rules.searches(); // For others to join it.
+    boolean waits = ctx.roster().exists() && ctx.rules.searches(); // Others may join it.
     if (!ctx.away || !isLone || waits) {
       ctx.send(
           by.name(),
@@ -109,10 +108,13 @@ final class Search {
     boolean older =
         other.said().born() < born
             || (other.said().born() == born && other.id().compareTo(ctx.self.id()) < 0);
-    return older; // Of two that are alone, the younger one joins.
+    return older; // Of two single nodes, the younger one joins.
   }
 
-  /** With as many as were asked for; the first by name begins, the others when it does not. */
+  /**
+   * Founds a cluster once enough nodes are ready. The first by name proposes; the others sometimes
+   * do, in case it fails.
+   */
   private void found() {
     List<NodeName> ready =
         ctx.sightings.entrySet().stream()

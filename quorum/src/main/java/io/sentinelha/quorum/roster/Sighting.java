@@ -1,4 +1,4 @@
 package io.sentinelha.quorum.roster;
 
-/** Somebody who answered when others were looked for. */
+/** A discovered node's last reply to a probe, and when it arrived. */
 record Sighting(String cluster, String id, Message.Present said, long at) {}

@@ -3,25 +3,25 @@ package io.sentinelha.quorum.roster;
 import io.sentinelha.quorum.Epoch;
 import java.util.SortedMap;
 
-/** What the rest of the supervisor knows. */
+/** What the membership state machine needs to know about the rest of its supervisor. */
 public interface Surroundings {
 
-  /** The highest epoch in which this supervisor has voted, for whomever. */
+  /** The highest epoch in which this supervisor has voted, for any master. */
   Epoch voted();
 
-  /** Whether an election or a failover is under way. */
+  /** Whether an election or a failover is in progress. */
   boolean isFailingOver();
 
-  /** The most votes that the quorum of any master asks for. */
+  /** The highest quorum configured for any master. */
   int highestQuorum();
 
-  /** What this supervisor would bring into a new cluster. */
+  /** The settings that this supervisor would bring into a new cluster. */
   SortedMap<String, String> shared();
 
-  /** When this supervisor started, by the clock on the wall. */
+  /** The wall-clock time at which this supervisor started. */
   long born();
 
-  /** The host at which it serves clients; empty when it does not know. */
+  /** The host at which it serves clients; empty if unknown. */
   String host();
 
   int port();

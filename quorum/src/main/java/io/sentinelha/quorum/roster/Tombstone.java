@@ -1,8 +1,4 @@
 package io.sentinelha.quorum.roster;
 
-/**
- * One who was a member.
- *
- * @param version the first list without it
- */
+/** The record of a removed member; {@code version} is the first roster without it. */
 public record Tombstone(Member member, long version, Removal why) {}

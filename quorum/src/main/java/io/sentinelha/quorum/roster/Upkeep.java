@@ -4,12 +4,15 @@ import io.sentinelha.quorum.Ballot;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Brings members up to date that were away, and removes those that stay away. */
+/**
+ * Roster maintenance: updates outdated members (autoheal), removes members that stay down
+ * (autoclean), and adds Redis Sentinels to the voters.
+ */
 final class Upkeep {
 
   private static final int LOOKS_PER_TERM = 4;
 
-  /** One that is about to join, or has just left, is none of them. */
+  /** The delay before a non-member is counted; it may be about to join, or have just left. */
   private static final long STRANGE_MILLIS = 5_000;
 
   private final Context ctx;
@@ -20,7 +23,7 @@ final class Upkeep {
     this.council = council;
   }
 
-  /** A member is behind. One that only missed something hears it now; one that was away, later. */
+  /** Updates an outdated member: at once if it only missed a message, later if it was down. */
   void behind(Member who) {
     if (!ctx.leads()) {
       return;
@@ -37,9 +40,7 @@ final class Upkeep {
     }
   }
 
-  /**
-   * Supervisors are there that vote by Redis Sentinel's rules: a majority must be one of them too.
-   */
+  /** Counts supervisors that vote by Redis Sentinel's rules, so that majorities include them. */
   void met(Collection<String> plain) {
     ctx.strangers.keySet().retainAll(plain);
     plain.stream()
@@ -54,7 +55,7 @@ final class Upkeep {
     }
   }
 
-  /** Members that were away are brought up to date at once, or this one by them. */
+  /** Updates outdated members now, or this node if it is the outdated one. */
   void heal() {
     long mine = ctx.roster().version();
     for (Member member : ctx.roster().members()) {
@@ -62,7 +63,7 @@ final class Upkeep {
       long has = other.beat().map(Message.Beat::version).orElse(mine);
       if (has < mine) {
         ctx.send(member.name(), new Message.Install(ctx.roster()));
-      } else if (has > mine) { // It answers a question about an old version with the new one.
+      } else if (has > mine) { // The member answers an outdated Prepare with its roster.
         ctx.send(member.name(), new Message.Prepare(mine + 1, Attempt.NONE));
       }
     }
@@ -92,7 +93,7 @@ final class Upkeep {
     }
   }
 
-  /** One of whom a majority says that it has been down for the whole term. */
+  /** A member that, according to a majority, has been down for at least this long. */
   private Optional<Member> longestDown(long term) {
     return ctx.roster().members().stream()
         .filter(m -> !m.id().equals(ctx.self.id()))

@@ -3,12 +3,12 @@ package io.sentinelha.quorum.roster;
 import java.util.Optional;
 
 /**
- * A change that somebody waits for.
+ * A roster change that is waiting to be agreed.
  *
- * @param request the command that wants it; 0 when it is not a command
- * @param until when it is given up
- * @param joiner who wants to be let in by it
- * @param proposed whether somebody may have taken it already
+ * @param request the waiting command; 0 if there is none
+ * @param until when it times out
+ * @param joiner the node to notify, if the change adds it
+ * @param proposed whether an acceptor may already have accepted it
  */
 record Wanted(Change change, long request, long until, Optional<Member> joiner, boolean proposed) {
 
@@ -16,7 +16,7 @@ record Wanted(Change change, long request, long until, Optional<Member> joiner, 
     return new Wanted(change, request, until, joiner, true);
   }
 
-  /** Whether a list is as it would be afterwards. */
+  /** Whether the roster already reflects this change. */
   boolean isIn(Roster roster) {
     if (change instanceof Change.Add add) {
       return roster.has(add.member().id());

@@ -1,9 +1,9 @@
 /**
- * Who belongs to a cluster of supervisors. The list of its members changes in numbered versions,
- * one change at a time, each agreed by a majority of the version before: what counts as a majority
- * in an election can therefore never be two different things.
+ * Cluster membership of supervisors. The member list (the roster) changes in numbered versions, one
+ * change at a time, each agreed by Paxos among a majority of the previous version. An election can
+ * therefore never have two different majorities.
  *
- * <p>Depends on the JDK alone. Everything here is a value, or a machine that is given its time and
+ * <p>Depends only on the JDK. Every type is a value, or a state machine that is given the time and
  * its messages.
  */
 @NullMarked
