@@ -19,35 +19,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries messages between the nodes of a cluster. Whoever knows the cluster's secret and calls
- * this node by its name is heard; who is a member is the owner's business.
+ * Carries messages between the nodes of a cluster over authenticated TCP connections. It accepts
+ * any node that knows the cluster secret and this node's name; the owner checks membership.
  *
- * <p>A message arrives once or not at all: it is lost when the connection ends at the wrong moment
- * or when too many wait. Messages to one node arrive in the order in which they were sent as long
- * as the connection stays the same.
+ * <p>Delivery is at most once: a message is lost if its connection ends or the send queue
+ * overflows. Messages on one connection arrive in order.
  */
 public final class Bus implements AutoCloseable {
 
-  /** What the owner hears; called on the bus' thread, must not wait. */
+  /** Callbacks; they run on the bus thread and must not block. */
   public interface Owner {
 
-    /**
-     * A node has said something.
-     *
-     * @param from what it is called; it has proved that it knows the secret
-     */
+    /** A message has arrived from an authenticated node. */
     void heard(NodeName from, byte[] message);
 
     /**
-     * A node to which something is to be sent cannot be reached for now. Told once, and again when
-     * the reason changes or when it could be reached meanwhile.
+     * A node with queued messages cannot be reached. Called once, and again when the reason changes
+     * or after a successful connection.
      *
-     * @param why a sentence for the user: what was tried, what was seen, what to do
+     * @param why an error message for the operator
      */
     void unreachable(NodeName node, String why);
   }
 
-  /** The most bytes of one message. */
   public static final int LONGEST_MESSAGE = Limits.LONGEST_MESSAGE;
 
   private static final Logger log = LoggerFactory.getLogger(Bus.class);
@@ -61,11 +55,10 @@ public final class Bus implements AutoCloseable {
   private final Map<NodeName, Peer> peers = new ConcurrentHashMap<>();
 
   /**
-   * A bus that neither listens nor calls yet.
+   * Creates a bus that does not listen or connect yet.
    *
-   * @param bind entries of the directive bind: where to listen; none for all addresses
-   * @param tls the directives about TLS, if connections to other nodes are encrypted
-   * @throws IllegalArgumentException when the settings cannot be used, with a sentence for the user
+   * @param bind the addresses of the bind directive; empty for all
+   * @throws IllegalArgumentException if the settings are invalid
    */
   public Bus(ClusterSettings settings, List<String> bind, Optional<TlsFiles> tls, Owner owner) {
     this(
@@ -100,12 +93,7 @@ public final class Bus implements AutoCloseable {
     this.entrance = new Entrance(terms, bind, this::peer);
   }
 
-  /**
-   * Lets other nodes connect; waits until they can.
-   *
-   * @throws IOException with a sentence for the user, as that the port is in use and why it is this
-   *     one
-   */
+  /** Starts listening, and returns once other nodes can connect. */
   public void open() throws IOException {
     entrance.open();
     log.atInfo()
@@ -114,22 +102,21 @@ public final class Bus implements AutoCloseable {
         .log("listening for the cluster");
   }
 
-  /** Where other nodes connect to this one; once it is open. */
+  /** The listening port; valid after {@link #open}. */
   public int port() {
     return entrance.port();
   }
 
-  /** How many connections were refused, or ended because of what came on them. */
+  /** How many connections were rejected, or closed because of invalid input. */
   public long refused() {
     return terms.refusals().count();
   }
 
   /**
-   * Sends a message as soon as there is a connection, and makes one if there is none. Never waits.
-   * From now on the connection is kept up, until the node is forgotten. Any thread may call it.
+   * Queues a message and connects if necessary. The connection is then kept up until {@link
+   * #forget}. Thread-safe; never blocks.
    *
-   * @param to another node
-   * @param message one byte to {@link #LONGEST_MESSAGE}; not to be changed any more
+   * @param message 1 to {@link #LONGEST_MESSAGE} bytes; must not be modified afterwards
    */
   public void send(NodeName to, byte[] message) {
     if (message.length > LONGEST_MESSAGE) {
@@ -156,8 +143,8 @@ public final class Bus implements AutoCloseable {
   }
 
   /**
-   * Ends the connections to a node after what was sent has left, and tries no more to reach it. It
-   * may still call, and is heard then. Any thread may call it.
+   * Flushes and closes the connections to a node and stops reconnecting. The node may still connect
+   * to this one. Thread-safe.
    */
   public void forget(NodeName node) {
     Peer peer = peers.remove(node);
@@ -182,12 +169,12 @@ public final class Bus implements AutoCloseable {
     return new Peer(node, terms, routes, owner, this::drop);
   }
 
-  /** Nothing was ever sent to it, and it has gone. */
+  /** Removes a disconnected peer to which nothing was ever sent. */
   private void drop(NodeName node, Peer peer) {
     peers.computeIfPresent(node, (name, known) -> known == peer && !peer.isWanted() ? null : known);
   }
 
-  /** Ends all connections after what was sent has left, or soon; not on the bus' thread. */
+  /** Flushes and closes all connections, with a timeout. Must not run on the bus thread. */
   @Override
   public void close() {
     if (terms.group().isShuttingDown()) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to reach a node: looks up where it is, connects to its addresses one after the other
- * and greets. The first that answers as it should is taken; if none does, the first reason counts.
+ * One attempt to connect to a node: resolves its addresses and tries the handshake on each in turn.
+ * If all fail, the first error is reported.
  */
 final class Call {
 
@@ -30,10 +30,7 @@ final class Call {
   private boolean isOver;
 
   /**
-   * An attempt that has not begun.
-   *
-   * @param owner of the connection, if one comes of it
-   * @param failed hears why, once, if none does
+   * @param failed called once with the error if no connection results
    */
   Call(Terms terms, Routes routes, NodeName node, Connection.Owner owner, Consumer<String> failed) {
     this.terms = terms;
@@ -43,7 +40,7 @@ final class Call {
     this.failed = failed;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // Whatever comes is handled there.
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles every result.
   void begin() {
     var unused =
         routes
@@ -79,12 +76,11 @@ final class Call {
     failed.accept(reason == null ? node + " has no address" : reason);
   }
 
-  /** Whether nothing more will come of it. */
   boolean isOver() {
     return isOver;
   }
 
-  /** Neither a connection nor a reason comes of it any more. */
+  /** Stops the attempt without any callback. */
   void cancel() {
     isOver = true;
     if (current != null) {
@@ -92,7 +88,7 @@ final class Call {
     }
   }
 
-  /** With one address. TLS can report its end more than once; only the first counts. */
+  /** The attempt on one address. TLS may report a failure twice; only the first counts. */
   @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
   private final class Attempt implements CallingEnd.Outcome {
     private final Place place;

@@ -13,13 +13,13 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first words of a connection that we have made: a greeting, the other's nonce, our proof, its
- * verdict with its proof.
+ * The connecting side of the bus handshake. It sends the request, receives a nonce, sends its proof
+ * of the cluster secret, and checks the reply and the listener's proof.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class CallingEnd extends SimpleChannelInboundHandler<ByteBuf> {
 
-  /** Hears what came of it, once. */
+  /** Receives the result of the handshake, once. */
   interface Outcome {
     void agreed(Connection connection);
 
@@ -35,11 +35,6 @@ final class CallingEnd extends SimpleChannelInboundHandler<ByteBuf> {
   private @Nullable ScheduledFuture<?> limit;
   private boolean isOver;
 
-  /**
-   * Greets as soon as the connection stands.
-   *
-   * @param owner of the connection, if they agree
-   */
   CallingEnd(Terms terms, Place place, Connection.Owner owner, Outcome outcome) {
     this.terms = terms;
     this.place = place;

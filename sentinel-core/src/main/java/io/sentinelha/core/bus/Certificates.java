@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS for the connections of the bus, both those that come in and those that go out, by the same
- * directives as everywhere else. Certificates that are replaced are in use for new connections soon
- * after.
+ * The TLS contexts for inbound and outbound bus connections. Replaced certificate files apply to
+ * new connections within ten seconds.
  */
 final class Certificates {
 
@@ -26,9 +25,7 @@ final class Certificates {
   private final Kept calling;
 
   /**
-   * Reads them.
-   *
-   * @throws IllegalArgumentException when they cannot be used, with a sentence for the user
+   * @throws IllegalArgumentException if the TLS files cannot be used
    */
   Certificates(TlsFiles files) {
     this.listening = new Kept(files::server);
@@ -45,17 +42,15 @@ final class Certificates {
     }
   }
 
-  /** For a connection that has come in. */
   SslHandler listening(Channel channel) {
     return listening.context().newHandler(channel.alloc());
   }
 
-  /** For a connection that goes out. */
   SslHandler calling(Channel channel) {
     return calling.context().newHandler(channel.alloc());
   }
 
-  /** A context that is made again from time to time, if it is needed then. */
+  /** A context that is rebuilt on use once it is older than ten seconds. */
   private static final class Kept {
     private final Supplier<SslContext> source;
     private SslContext context;

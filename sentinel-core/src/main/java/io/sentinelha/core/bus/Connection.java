@@ -11,19 +11,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection whose ends have proved themselves to each other. Both send on it, whoever made it.
- * It says something every few seconds, and is given up when the other end does not.
+ * An authenticated bus connection, used in both directions. It sends keep-alives, and closes when
+ * the other end stays silent.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
 
-  /** Who talks to the node at the other end; on the bus' thread. */
+  /** Callbacks of a connection; they run on the bus thread. */
   interface Owner {
     void agreed(Connection connection);
 
     void heard(byte[] message);
 
-    /** There is room again for what waits. */
+    /** The send buffer has space again. */
     void writable();
 
     void ended(Connection connection);
@@ -42,12 +42,6 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
   private int silentTurns;
   private boolean hasHeard;
 
-  /**
-   * Takes the place of what has greeted.
-   *
-   * @param out for what is sent
-   * @param in for what arrives
-   */
   Connection(Terms terms, Seal out, Seal in, Owner owner) {
     this.terms = terms;
     this.out = out;
@@ -72,8 +66,8 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
   }
 
   /**
-   * Counts turns and asks no clock: whoever was stopped himself for a while must not take that for
-   * the other's silence.
+   * Counts keep-alive intervals rather than elapsed time, so that a pause of this process is not
+   * mistaken for the other end's silence.
    */
   private void turn() {
     silentTurns++;
@@ -89,7 +83,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
     return context().channel().isWritable();
   }
 
-  /** Whether the other end has ever said anything here. */
+  /** Whether any valid frame has arrived. */
   boolean hasHeard() {
     return hasHeard;
   }
@@ -102,11 +96,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
     context().flush();
   }
 
-  /**
-   * Ends when all that was written has left, or soon.
-   *
-   * @return done when it has ended
-   */
+  /** Closes after flushing, or after a timeout; the future completes when it is closed. */
   ChannelFuture leave() {
     ChannelHandlerContext here = context();
     var unused =
@@ -119,7 +109,7 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
   @Override
   protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
     if (!context.channel().isActive()) {
-      return; // Closed for what came before.
+      return; // An earlier frame closed the connection.
     }
     byte[] message = in.open(frame);
     if (message == null) {
@@ -128,12 +118,12 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     hasHeard = true;
-    if (message.length > 0) { // Otherwise it only shows that it is there.
+    if (message.length > 0) { // An empty message is a keep-alive.
       owner.heard(message);
     }
   }
 
-  /** Also when only a part of a frame has arrived. */
+  /** Part of a frame also counts as activity. */
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     silentTurns = 0;
@@ -146,7 +136,6 @@ final class Connection extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  /** Too long a frame, a broken connection: nothing that could be gone on with. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof io.netty.handler.codec.TooLongFrameException) {

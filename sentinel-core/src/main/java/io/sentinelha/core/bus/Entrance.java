@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Where other nodes reach this one: at the port that its name leads to. */
+/**
+ * Accepts inbound bus connections, on the port derived from this node's name or on one that it
+ * registers with the port mapper.
+ */
 final class Entrance implements AutoCloseable {
 
   private static final List<String> EVERYWHERE = List.of("*", "-::*");
@@ -29,10 +32,8 @@ final class Entrance implements AutoCloseable {
   private boolean isClosed;
 
   /**
-   * One that is not open yet.
-   *
-   * @param bind entries of the directive bind; none for all addresses
-   * @param owners who talks to a node that is let in
+   * @param bind the addresses of the bind directive; empty for all
+   * @param owners supplies the owner of each authenticated connection
    */
   Entrance(Terms terms, List<String> bind, Function<NodeName, Connection.Owner> owners) {
     this.terms = terms;
@@ -41,11 +42,7 @@ final class Entrance implements AutoCloseable {
     this.unproved = new Unproved(terms.limits().mostUnproved());
   }
 
-  /**
-   * Listens; not on the bus' thread.
-   *
-   * @throws IOException with a sentence for the user
-   */
+  /** Starts listening. Must not run on the bus thread. */
   void open() throws IOException {
     BusPorts ports = terms.settings().ports();
     NodeName self = terms.settings().self();
@@ -127,12 +124,11 @@ final class Entrance implements AutoCloseable {
     listeners = Listeners.open(terms.group(), bootstrap, bind, port);
   }
 
-  /** Where it listens. */
   int port() {
     return ((InetSocketAddress) listeners.get(0).localAddress()).getPort();
   }
 
-  /** This host had no port mapper; called whenever that is so. */
+  /** Called whenever this host has no port mapper. */
   private synchronized void startMapper() throws IOException {
     if (isClosed) {
       throw new IOException("the bus is closed");
@@ -150,7 +146,7 @@ final class Entrance implements AutoCloseable {
       mapper.close();
     }
     listeners.forEach(channel -> channel.close().awaitUninterruptibly());
-    // Not left to the end of the loop: one that ends at once may leave connections open.
+    // An event loop that shuts down at once may leave connections open.
     terms.loop().submit(unproved::close).awaitUninterruptibly();
   }
 }

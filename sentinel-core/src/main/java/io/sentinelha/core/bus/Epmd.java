@@ -11,9 +11,8 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * The protocol of Erlang's port mapper, epmd, as a client. A request is a length of two bytes, its
- * kind and its fields; an answer has no length. Whoever has registered a name keeps it as long as
- * his connection stands.
+ * A client for the protocol of Erlang's port mapper, epmd. A request is a two-byte length, a type
+ * and fields; a reply has no length. A name stays registered while its connection is open.
  *
  * @see <a href="https://www.erlang.org/doc/apps/erts/erl_dist_protocol.html">Distribution
  *     protocol</a>
@@ -27,21 +26,17 @@ final class Epmd {
   static final int PORT2_RESP = 119;
   static final int NAMES_REQ = 110;
 
-  /** A node that Erlang's own do not connect to by themselves. */
+  /** The node type to which Erlang nodes do not connect automatically. */
   private static final int HIDDEN = 72;
 
   private static final int TCP = 0;
 
-  /** The distribution protocol that we would speak: any will do, for nobody asks. */
+  /** The advertised distribution protocol version; it is never used. */
   private static final int VERSION = 5;
 
   private Epmd() {}
 
-  /**
-   * Asks where a node listens.
-   *
-   * @return empty when the mapper does not know the name
-   */
+  /** The port on which a node listens; empty if the mapper does not know the name. */
   static OptionalInt port(InetSocketAddress mapper, String name, Duration limit)
       throws IOException {
     try (Socket socket = connect(mapper, limit)) {
@@ -54,7 +49,7 @@ final class Epmd {
     }
   }
 
-  /** Each answer on it must come within the limit. */
+  /** The limit applies to connecting and to each read. */
   static Socket connect(InetSocketAddress mapper, Duration limit) throws IOException {
     int millis = (int) limit.toMillis();
     Socket socket = new Socket();
@@ -68,11 +63,7 @@ final class Epmd {
     }
   }
 
-  /**
-   * Registers a name on a connection that must be kept open.
-   *
-   * @return whether the name was free
-   */
+  /** Registers a name for as long as the socket stays open; false if the name is taken. */
   static boolean register(Socket socket, String name, int port) throws IOException {
     byte[] text = name.getBytes(StandardCharsets.UTF_8);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -84,7 +75,7 @@ final class Epmd {
     fields.writeShort(VERSION);
     fields.writeShort(text.length);
     fields.write(text);
-    fields.writeShort(0); // Nothing extra.
+    fields.writeShort(0); // No extra data.
     request(socket, ALIVE2_REQ, bytes.toByteArray());
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int kind = in.readUnsignedByte();
@@ -92,7 +83,7 @@ final class Epmd {
         kind == ALIVE2_RESP || kind == ALIVE2_X_RESP,
         (InetSocketAddress) socket.getRemoteSocketAddress());
     boolean isFree = in.readUnsignedByte() == 0;
-    in.readNBytes(kind == ALIVE2_RESP ? Short.BYTES : Integer.BYTES); // Which life of the name.
+    in.readNBytes(kind == ALIVE2_RESP ? Short.BYTES : Integer.BYTES); // "Creation", unused.
     return isFree;
   }
 

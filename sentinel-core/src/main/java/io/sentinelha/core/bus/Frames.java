@@ -7,14 +7,14 @@ import io.netty.handler.codec.TooLongFrameException;
 import java.util.List;
 
 /**
- * Cuts what arrives into frames: a length of four bytes, and so many more. How long one may be
- * changes when the other end has proved that it knows the secret.
+ * Splits the byte stream into frames with a four-byte length prefix. Only short frames are allowed
+ * until the other end has authenticated.
  */
 final class Frames extends ByteToMessageDecoder {
 
   private int longest = Limits.LONGEST_UNPROVED;
 
-  /** From the next frame on, they may be as long as a sealed message. */
+  /** Allows full-size messages from the next frame on. */
   void trust() {
     longest = Limits.LONGEST_MESSAGE + Seal.OVERHEAD;
   }
@@ -40,7 +40,6 @@ final class Frames extends ByteToMessageDecoder {
     }
   }
 
-  /** A frame with these parts. */
   static ByteBuf of(ChannelHandlerContext context, byte[]... parts) {
     int length = 0;
     for (byte[] part : parts) {

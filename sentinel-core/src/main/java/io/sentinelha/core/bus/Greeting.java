@@ -15,28 +15,25 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The first frame of a connection, from the end that made it. Its form is the same for all versions
- * of the protocol, so that two that speak different ones can still tell each other so. A nonce is
- * in it too, which only the proofs need.
+ * The first frame of a bus connection, sent by the connecting node with a nonce. Its layout is the
+ * same in all protocol versions, so that a version mismatch can be reported.
  *
- * @param version of what follows the greeting
- * @param from what the sender is called
- * @param to a hash of what it calls the other end: two long names would be too long for the frame
+ * @param version of the protocol that follows
+ * @param to a hash of the receiver's name; two long names would not fit in the frame
  * @param cluster the name of the sender's cluster
  */
 record Greeting(int version, NodeName from, String to, String cluster) {
 
   static final int VERSION = 1;
 
-  /** The bytes of a nonce. */
   static final int NONCE = 32;
 
-  /** The most bytes of a cluster's name: what the longest name of a node leaves in the frame. */
+  /** The bytes that remain for the cluster name beside the longest node name. */
   static final int LONGEST_CLUSTER = 255;
 
   private static final byte[] MAGIC = "sentinel-bus".getBytes(StandardCharsets.US_ASCII);
 
-  /** As it is sent; with a nonce that was never used before. */
+  /** Encodes the frame; the nonce must be new. */
   byte[] with(byte[] nonce) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -47,12 +44,12 @@ record Greeting(int version, NodeName from, String to, String cluster) {
       out.writeUTF(to);
       out.writeUTF(cluster);
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // It goes to memory.
+      throw new UncheckedIOException(e); // Not possible in memory.
     }
     return bytes.toByteArray();
   }
 
-  /** Empty when this is none. */
+  /** Empty if the frame is malformed. */
   static Optional<Greeting> read(byte[] frame) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(frame))) {
       if (!Arrays.equals(in.readNBytes(MAGIC.length), MAGIC)) {
@@ -63,7 +60,7 @@ record Greeting(int version, NodeName from, String to, String cluster) {
       NodeName from = NodeName.parse(in.readUTF());
       return Optional.of(new Greeting(version, from, in.readUTF(), in.readUTF()));
     } catch (IOException | IllegalArgumentException e) {
-      return Optional.empty(); // Cut off, or with a name that nobody can have.
+      return Optional.empty(); // Truncated, or an invalid node name.
     }
   }
 

@@ -3,16 +3,13 @@ package io.sentinelha.core.bus;
 import java.time.Duration;
 
 /**
- * How patient the bus is, and how much it keeps.
+ * The timeouts and size limits of the bus.
  *
- * @param greeting the longest time in which a connection is made, and in which both ends must have
- *     proved who they are
- * @param keepAlive how often something is said on a connection that stands
- * @param silentTurns after how many such times without a byte from the other end it is given up
- * @param firstRetry the time before another attempt; doubles with each that fails
- * @param longestRetry at most so long
- * @param mostUnproved connections at a time whose other end has not proved that it knows the secret
- * @param mostQueued bytes that wait for one node
+ * @param greeting the timeout for connecting, and for the handshake
+ * @param silentTurns keep-alive intervals without input after which a connection is closed
+ * @param firstRetry the first reconnect delay; it doubles up to {@code longestRetry}
+ * @param mostUnproved the maximum number of unauthenticated connections
+ * @param mostQueued the maximum number of bytes queued for one node
  */
 record Limits(
     Duration greeting,
@@ -23,10 +20,9 @@ record Limits(
     int mostUnproved,
     int mostQueued) {
 
-  /** The longest frame from somebody who has proved nothing yet. */
+  /** The maximum frame size before authentication. */
   static final int LONGEST_UNPROVED = 1 << 10;
 
-  /** The longest message. */
   static final int LONGEST_MESSAGE = 16 << 20;
 
   static final Limits DEFAULT =

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first words of a connection that has come in. Whoever does not prove that he knows the secret
- * is told that he is refused, and nothing else.
+ * The accepting side of the bus handshake. A node that does not prove that it knows the cluster
+ * secret learns only that it was refused.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
@@ -29,11 +29,6 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
   private @Nullable ScheduledFuture<?> limit;
   private boolean isOver;
 
-  /**
-   * Waits for a greeting.
-   *
-   * @param owners who talks to a node that is let in
-   */
   ListeningEnd(Terms terms, Unproved unproved, Function<NodeName, Connection.Owner> owners) {
     this.terms = terms;
     this.unproved = unproved;
@@ -118,7 +113,7 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  /** Somebody who only looked whether the port is open is not worth a word. */
+  /** A port check that disconnects at once is not logged. */
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     end();

@@ -5,12 +5,12 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages that wait for a node, the oldest first. Beyond a bound the oldest are dropped: what is
- * newer says more. Any thread may use it.
+ * A thread-safe, bounded queue of the messages for one node. On overflow the oldest are dropped,
+ * because newer ones supersede them.
  */
 final class Outbox {
 
-  /** What a message costs beside its bytes, about. */
+  /** The approximate memory overhead of a message, in bytes. */
   static final int COST = 64;
 
   private final int most;
@@ -18,15 +18,13 @@ final class Outbox {
   private long size;
 
   /**
-   * An empty one.
-   *
-   * @param most bytes; more than the longest message
+   * @param most the capacity in bytes; more than the longest message
    */
   Outbox(int most) {
     this.most = most;
   }
 
-  /** Whether it was empty: somebody must be told then that it is not. */
+  /** Returns whether the queue was empty, in which case the sender must be woken. */
   synchronized boolean add(byte[] message) {
     boolean wasEmpty = messages.isEmpty();
     messages.add(message);
@@ -37,7 +35,6 @@ final class Outbox {
     return wasEmpty;
   }
 
-  /** Null when there is none. */
   synchronized byte @Nullable [] poll() {
     byte[] message = messages.poll();
     if (message != null) {

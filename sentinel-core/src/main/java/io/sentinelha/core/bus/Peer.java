@@ -13,17 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One other node: what waits for it, and the connections to it. Once something was to be sent to it
- * there is always a connection, or an attempt to make one.
+ * The send queue and connections for one other node. After the first message it stays connected,
+ * reconnecting with exponential backoff.
  *
- * <p>Two nodes that call each other at once have two connections, and both stay. What is sent takes
- * the newest: whoever makes another one has lost the older ones, perhaps unnoticed by us.
+ * <p>If two nodes connect to each other at once, both connections stay. Messages use the newest,
+ * because a node that reconnects has lost the older ones, perhaps unnoticed at this end.
  */
 final class Peer implements Connection.Owner {
 
   private static final Logger log = LoggerFactory.getLogger(Peer.class);
 
-  /** Two from a crossing, and one of each that the other end has given up. */
+  /** Two from a simultaneous connect, and a stale predecessor of each. */
   private static final int MOST_CONNECTIONS = 4;
 
   private final NodeName node;
@@ -41,9 +41,7 @@ final class Peer implements Connection.Owner {
   private boolean isOver;
 
   /**
-   * A node without connections.
-   *
-   * @param unused runs when the last connection has ended and nobody has ever sent anything
+   * @param unused called when the last connection has ended and nothing was ever sent
    */
   Peer(
       NodeName node,
@@ -62,7 +60,7 @@ final class Peer implements Connection.Owner {
 
   // --- On any thread ---
 
-  /** From now on there is to be a connection. */
+  /** Keeps the node connected from now on. */
   void want() {
     isWanted = true;
   }
@@ -71,14 +69,14 @@ final class Peer implements Connection.Owner {
     return isWanted;
   }
 
-  /** Whether {@link #wake} must be called. */
+  /** Queues a message, and returns whether {@link #wake} must be called. */
   boolean add(byte[] message) {
     return outbox.add(message);
   }
 
-  // --- On the bus' thread ---
+  // --- On the bus thread ---
 
-  /** Something waits to be sent. */
+  /** Sends the queued messages, connecting first if necessary. */
   void wake() {
     if (isOver) {
       return;
@@ -103,7 +101,7 @@ final class Peer implements Connection.Owner {
 
   private void failed(String why) {
     if (isOver || !connections.isEmpty()) {
-      return; // It has called us meanwhile.
+      return; // The node has connected to this one in the meantime.
     }
     retryLater();
     if (!why.equals(told)) {
@@ -116,7 +114,7 @@ final class Peer implements Connection.Owner {
     }
   }
 
-  /** Up to half as long again: those who have lost each other do not all call at once. */
+  /** Adds up to 50% jitter, so that nodes do not all reconnect at once. */
   private void retryLater() {
     long jitter = terms.random().nextLong(delayNanos / 2 + 1);
     retry = terms.loop().schedule(this::again, delayNanos + jitter, TimeUnit.NANOSECONDS);
@@ -191,11 +189,7 @@ final class Peer implements Connection.Owner {
     }
   }
 
-  /**
-   * Sends what can still be sent, and ends all connections.
-   *
-   * @return done when they have ended, which is soon
-   */
+  /** Flushes the queue and closes all connections; the futures complete when they are closed. */
   List<ChannelFuture> end() {
     isOver = true;
     if (call != null) {

@@ -6,13 +6,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import javax.net.ssl.SSLException;
 
-/**
- * Where a node should listen, and the sentences that say why it cannot be reached there: what was
- * seen, and what to do.
- *
- * @param node whom we look for
- * @param address of its host, one of perhaps several
- */
+/** One resolved address of a node, with the error messages for failed connections to it. */
 record Place(NodeName node, InetAddress address, int port) {
 
   private static final int LONGEST_REASON = 200;
@@ -21,7 +15,7 @@ record Place(NodeName node, InetAddress address, int port) {
     return new InetSocketAddress(address, port);
   }
 
-  /** Host and port, and the address too where the host has a name. */
+  /** Host and port, and the IP address if the host is a name. */
   @Override
   public String toString() {
     String host = node.host();
@@ -32,7 +26,6 @@ record Place(NodeName node, InetAddress address, int port) {
     return host + ":" + port + (host.equals(ip) ? "" : " (" + ip + ")");
   }
 
-  /** Why no connection could be made. */
   String unconnected(Throwable failure, Duration limit) {
     String text = String.valueOf(failure.getMessage());
     if (text.contains("refused")) {
@@ -79,7 +72,7 @@ record Place(NodeName node, InetAddress address, int port) {
         + "): check that both use TLS, and that each trusts who signed the other's certificate";
   }
 
-  /** In the words of the innermost cause, which says most; TLS may add all that it has read. */
+  /** The innermost message, which is the most specific; truncated, as TLS may append a dump. */
   static String reason(Throwable failure) {
     String text = String.valueOf(failure.getMessage());
     for (Throwable t = failure; t != null; t = t.getCause()) {
@@ -88,7 +81,6 @@ record Place(NodeName node, InetAddress address, int port) {
     return text.length() <= LONGEST_REASON ? text : text.substring(0, LONGEST_REASON) + "...";
   }
 
-  /** Whether TLS is at fault. */
   static boolean isTls(Throwable failure) {
     for (Throwable t = failure; t != null; t = t.getCause()) {
       if (t instanceof SSLException) {
@@ -108,7 +100,7 @@ record Place(NodeName node, InetAddress address, int port) {
         + " listens there";
   }
 
-  /** What differs between two nodes that know the same secret. */
+  /** Describes the mismatch between two nodes that have the same secret. */
   String otherwise(Verdict verdict, String cluster) {
     return switch (verdict.outcome()) {
       case WELCOME -> this + " can be reached";

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Where nodes listen: the host by this machine's resolver, the port by the name or, if the port
- * mappers know them, by asking that of the node's host. Waits for answers.
+ * Finds the bus addresses of a node: the host by the system resolver, the port from the node's name
+ * or from its host's port mapper. The calls block.
  */
 final class Places implements Routes.Finder {
 
@@ -22,16 +22,14 @@ final class Places implements Routes.Finder {
   private final Duration limit;
 
   /**
-   * For nodes that all have the same rule for ports.
-   *
-   * @param limit of one question to a port mapper
+   * @param limit the timeout of one request to a port mapper
    */
   Places(BusPorts ports, Duration limit) {
     this.ports = ports;
     this.limit = limit;
   }
 
-  /** Whether a port mapper is asked for the port of this node. */
+  /** Whether the node's port comes from a port mapper. */
   static boolean isMapped(BusPorts ports, NodeName node) {
     return ports.mode() == BusPorts.Mode.MAPPER && node.port() == 0;
   }
@@ -58,11 +56,7 @@ final class Places implements Routes.Finder {
         : Arrays.stream(addresses).map(address -> new Place(node, address, port)).toList();
   }
 
-  /**
-   * The port that a name says or leads to.
-   *
-   * @throws IOException when there is no such port, with a sentence for the user
-   */
+  /** The port given in the name or derived from it; fails if that is above 65535. */
   static int port(BusPorts ports, NodeName node) throws IOException {
     return ports
         .computed(node)

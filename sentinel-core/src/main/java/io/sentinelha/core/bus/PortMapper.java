@@ -27,9 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small port mapper for a host that has none: speaks epmd's protocol, so that others on the host
- * use it as well. Registers, answers where a name listens, and lists all names. Only programs of
- * the same host may register.
+ * A small epmd-compatible port mapper, started on hosts that have none. It registers, looks up and
+ * lists names; only local programs may register.
  */
 final class PortMapper implements AutoCloseable {
 
@@ -42,7 +41,7 @@ final class PortMapper implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final Set<String> WITH_LOOPBACK = Set.of("*", "0.0.0.0", LOOPBACK, "localhost");
 
-  /** A registered name. Its attributes are given out as they came. */
+  /** A registered name. Its attributes are returned unchanged. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   private record Entry(int port, byte[] attributes, Channel channel) {}
 
@@ -75,10 +74,10 @@ final class PortMapper implements AutoCloseable {
   }
 
   /**
-   * Starts one; not on the group's thread.
+   * Starts a mapper. Must not run on the group's thread.
    *
-   * @param group of one thread
-   * @param bind entries of the directive bind; it listens on the loopback address in any case
+   * @param group must have exactly one thread
+   * @param bind the addresses of the bind directive; loopback is always added
    */
   static PortMapper open(IoEventLoopGroup group, List<String> bind, int port) throws IOException {
     Set<String> all = new LinkedHashSet<>(bind);
@@ -93,7 +92,7 @@ final class PortMapper implements AutoCloseable {
   @Override
   public void close() {
     listeners.forEach(channel -> channel.close().awaitUninterruptibly());
-    // Whoever is registered notices and looks for another mapper.
+    // Registered nodes notice the close and look for another mapper.
     connections.close().awaitUninterruptibly();
   }
 
@@ -133,7 +132,7 @@ final class PortMapper implements AutoCloseable {
       boolean isFree =
           entries.putIfAbsent(name, new Entry(port, attributes, context.channel())) == null;
       if (isFree && context.pipeline().get(ReadTimeoutHandler.class) != null) {
-        context.pipeline().remove(ReadTimeoutHandler.class); // It has nothing more to say.
+        context.pipeline().remove(ReadTimeoutHandler.class); // A registered node stays idle.
       }
       ByteBuf answer = context.alloc().buffer();
       boolean isNew = highest >= NEW_FORM;
@@ -175,7 +174,7 @@ final class PortMapper implements AutoCloseable {
           && (from.getAddress().isLoopbackAddress() || from.getAddress().equals(to.getAddress()));
     }
 
-    /** A request that is cut short, a broken connection, one that says nothing. */
+    /** A truncated request, a broken connection or a read timeout. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       context.close();

@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who was not let in, and why: counted each time, logged once per address and reason until that
- * address has been let in. Beyond many addresses they are only counted: a log must not grow because
- * somebody knocks.
+ * Counts and logs rejected bus connections. Each reason is logged once per address until that
+ * address authenticates. Beyond 1,000 addresses they are only counted, which bounds the log.
  */
 final class Refusals {
 
@@ -24,7 +23,6 @@ final class Refusals {
   private final AtomicLong count = new AtomicLong();
   private final Map<String, Set<Reason>> logged = new HashMap<>();
 
-  /** Why a connection is not served. */
   enum Reason {
     PROTOCOL("it does not speak the bus' protocol"),
     TLS("TLS failed"),
@@ -43,11 +41,6 @@ final class Refusals {
     }
   }
 
-  /**
-   * Notes one.
-   *
-   * @param detail what is known beyond the reason
-   */
   void add(Channel channel, Reason reason, String detail) {
     count.incrementAndGet();
     String address = address(channel);
@@ -66,12 +59,12 @@ final class Refusals {
     }
   }
 
-  /** What is refused from now on is new again. */
+  /** Lets later rejections of this address be logged again. */
   void forget(Channel channel) {
     logged.remove(address(channel));
   }
 
-  /** How many there were. Any thread may ask. */
+  /** Thread-safe. */
   long count() {
     return count.get();
   }
@@ -79,6 +72,6 @@ final class Refusals {
   private static String address(Channel channel) {
     return channel.remoteAddress() instanceof InetSocketAddress address
         ? address.getAddress().getHostAddress()
-        : "unknown"; // It has gone already.
+        : "unknown"; // Already disconnected.
   }
 }

@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's name registered with the port mapper of this host. When the mapper ends, the
- * name is registered with the next one; when there is none, one is started. Connections between
- * nodes that stand already do not need it.
+ * Keeps this node's name registered with the local port mapper. If the mapper ends, it registers
+ * again, starting a new mapper if necessary. Established bus connections are not affected.
  */
 final class Registration implements AutoCloseable {
 
@@ -50,12 +49,12 @@ final class Registration implements AutoCloseable {
   }
 
   /**
-   * Registers a name, and waits until it is.
+   * Registers a name, and waits until that has succeeded.
    *
-   * @param mapper its port
-   * @param port where the node listens
-   * @param limit of one answer
-   * @throws IOException when the name is taken or there is no mapper to be had
+   * @param mapper the mapper's port
+   * @param port this node's bus port
+   * @param limit the timeout of one reply
+   * @throws IOException if the name is taken or no mapper can be reached or started
    */
   static Registration open(int mapper, String name, int port, Duration limit, Substitute substitute)
       throws IOException {
@@ -85,11 +84,11 @@ final class Registration implements AutoCloseable {
         keep();
       } while (!closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Nobody does this; the thread ends.
+      Thread.currentThread().interrupt();
     }
   }
 
-  /** Returns when the name is no longer registered. */
+  /** Registers the name, and returns when the registration ends. */
   private void keep() {
     try (Socket connection = connect()) {
       socket = connection;
@@ -116,7 +115,7 @@ final class Registration implements AutoCloseable {
     }
   }
 
-  /** Connects to a mapper that may have to be started. */
+  /** Connects to the mapper, starting one if none is listening. */
   private Socket connect() throws IOException {
     try {
       return Epmd.connect(mapper, limit);
@@ -125,7 +124,7 @@ final class Registration implements AutoCloseable {
       try {
         substitute.start();
       } catch (IOException e) {
-        failure = e; // Or another supervisor of this host was faster.
+        failure = e; // Another supervisor on this host may have started one first.
       }
       try {
         return Epmd.connect(mapper, limit);

@@ -13,18 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Finds out where nodes are, on threads that may wait; again each time it is asked. */
+/** Runs the blocking address lookups of the bus on background threads, with a timeout. */
 final class Routes implements AutoCloseable {
 
-  /** What knows it, sooner or later. */
+  /** A blocking lookup. */
   interface Finder {
 
-    /**
-     * Looks a node up.
-     *
-     * @return at least one place, the best first
-     * @throws IOException with a sentence for the user
-     */
+    /** Returns at least one address, the preferred one first. */
     List<Place> find(NodeName node) throws IOException;
   }
 
@@ -32,11 +27,6 @@ final class Routes implements AutoCloseable {
   private final Duration limit;
   private final ExecutorService threads;
 
-  /**
-   * Starts no thread until it is asked.
-   *
-   * @param limit after which an answer is no longer waited for
-   */
   Routes(Finder finder, Duration limit) {
     this.finder = finder;
     this.limit = limit;
@@ -50,7 +40,6 @@ final class Routes implements AutoCloseable {
             });
   }
 
-  /** Completes on any thread. */
   CompletableFuture<List<Place>> find(NodeName node) {
     CompletableFuture<List<Place>> answer = new CompletableFuture<>();
     try {
@@ -58,7 +47,7 @@ final class Routes implements AutoCloseable {
           () -> {
             try {
               answer.complete(finder.find(node));
-            } catch (IOException | RuntimeException e) { // Whoever waits must hear of any end.
+            } catch (IOException | RuntimeException e) { // The future must always complete.
               answer.completeExceptionally(e);
             }
           });
@@ -68,7 +57,7 @@ final class Routes implements AutoCloseable {
     return answer.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Why {@link #find} has failed. */
+  /** The error message for a failure of {@link #find}. */
   String reason(NodeName node, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null

@@ -10,15 +10,13 @@ import javax.crypto.Mac;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps the frames of one direction of one connection as they were sent: each has its number
- * and an HMAC by a key that only both ends know. One that was changed, repeated, left out, moved or
- * sent back does not fit.
+ * Authenticates the frames of one direction of a connection, so that a modified, replayed, dropped,
+ * reordered or reflected frame is detected.
  *
- * <p>A sealed frame: its number (8 bytes), the message, the HMAC of both (32 bytes).
+ * <p>A frame is a sequence number (8 bytes), the message, and the HMAC of both (32 bytes).
  */
 final class Seal {
 
-  /** What a frame needs beside the message. */
   static final int OVERHEAD = Long.BYTES + Hmac.LENGTH;
 
   private final Mac mac;
@@ -28,7 +26,7 @@ final class Seal {
     this.mac = Hmac.by(key);
   }
 
-  /** The next frame, with its length in front. */
+  /** Builds the next frame, including its length prefix. */
   ByteBuf close(ByteBufAllocator allocator, byte[] message) {
     byte[] head = head();
     mac.update(head);
@@ -46,7 +44,7 @@ final class Seal {
     return ByteBuffer.allocate(Long.BYTES).putLong(number++).array();
   }
 
-  /** The message in the next frame, without its length; null if it is not the one that was sent. */
+  /** Verifies the next frame, given without its length prefix; null if it is invalid. */
   byte @Nullable [] open(ByteBuf frame) {
     if (frame.readableBytes() < OVERHEAD) {
       return null;

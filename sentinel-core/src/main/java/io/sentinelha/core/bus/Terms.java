@@ -12,10 +12,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What all connections of a bus have in common.
+ * The settings and resources that all connections of a bus share.
  *
- * @param group of one thread
- * @param certificates empty when the bus does not use TLS
+ * @param group must have exactly one thread, the bus thread
+ * @param certificates empty if the bus does not use TLS
  */
 record Terms(
     ClusterSettings settings,
@@ -25,7 +25,6 @@ record Terms(
     Refusals refusals,
     SecureRandom random) {
 
-  /** The thread on which everything happens. */
   EventLoop loop() {
     return group.next();
   }
@@ -36,12 +35,12 @@ record Terms(
     return nonce;
   }
 
-  /** Something to do if the two ends have not agreed in time. */
+  /** Schedules a task for when the handshake times out. */
   ScheduledFuture<?> unlessGreeted(Channel channel, Runnable task) {
     return channel.eventLoop().schedule(task, limits.greeting().toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** Both ends have proved themselves: from the next frame on the connection carries messages. */
+  /** Switches an authenticated channel from the handshake to carrying messages. */
   static void agree(ChannelHandlerContext context, ChannelHandler greeter, Connection connection) {
     context.pipeline().get(Frames.class).trust();
     context.pipeline().replace(greeter, null, connection);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The connections whose other end has not proved yet that it knows the secret. When there are too
- * many the oldest goes: a member proves it at once, so that those who only wait cannot keep it out.
+ * The inbound connections that have not authenticated yet. At the limit the oldest is closed: a
+ * member authenticates at once, so idle connections cannot lock it out.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class Unproved {
@@ -31,12 +31,10 @@ final class Unproved {
     }
   }
 
-  /** Closes them all. */
   void close() {
     List.copyOf(channels).forEach(Channel::close);
   }
 
-  /** It has proved it. */
   void remove(Channel channel) {
     channels.remove(channel);
   }

@@ -5,18 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What the listener says to a caller that has proved that it knows the secret. Anybody else is only
- * told {@link #REFUSED}.
+ * The listener's handshake reply to an authenticated node: accepted, or which setting differs.
  *
- * @param outcome whether they can talk, or what differs
- * @param own what the listener has there instead
+ * @param own the listener's value of the setting that differs
  */
 record Verdict(Outcome outcome, String own) {
 
-  /** The whole frame for a caller that has not proved it: nothing. */
+  /** The empty frame sent instead to a node that failed to authenticate. */
   static final byte[] REFUSED = {};
 
-  /** Whether two nodes can talk. */
   enum Outcome {
     WELCOME(0),
     OTHER_VERSION(1),
@@ -29,7 +26,7 @@ record Verdict(Outcome outcome, String own) {
       this.code = code;
     }
 
-    /** What a later version may add can only be about versions. */
+    /** An unknown code comes from a later protocol version. */
     private static Outcome of(int code) {
       return Arrays.stream(values())
           .filter(outcome -> outcome.code == code)
@@ -63,11 +60,7 @@ record Verdict(Outcome outcome, String own) {
     return all;
   }
 
-  /**
-   * Reads one that the listener has proved to be its own.
-   *
-   * @param bytes at least one
-   */
+  /** Decodes a reply of at least one byte whose proof has been checked. */
   static Verdict read(byte[] bytes) {
     String own = new String(Arrays.copyOfRange(bytes, 1, bytes.length), StandardCharsets.UTF_8);
     return new Verdict(Outcome.of(bytes[0]), own);

@@ -1,10 +1,8 @@
 /**
- * The bus: connections by which the members of a cluster tell each other things. It finds them,
- * makes sure that both ends know the cluster's secret, and carries bytes.
+ * The cluster bus: authenticated connections that carry opaque messages between supervisors.
  *
- * <p>Knows names, settings and Netty. Must not know what a message means, nor who is a member: its
- * owner does. What arrives is untrusted input until the other end has proved that it knows the
- * secret. Used by {@code runtime}.
+ * <p>It does not know what messages mean or which nodes are members. Input is untrusted until the
+ * other end has proved that it knows the cluster secret. Used by {@code membership}.
  */
 @NullMarked
 package io.sentinelha.core.bus;

@@ -5,13 +5,13 @@ import java.math.BigInteger;
 import java.util.OptionalInt;
 
 /**
- * How the port is found at which a member listens for the others.
+ * How the cluster bus port of a member is determined.
  *
- * @param mode how, unless a name says its port
- * @param base of {@link Mode#COMPUTED}: the port of a name without digits at its end
- * @param mapper of {@link Mode#MAPPER}: where each host's port mapper listens
- * @param lowest of {@link Mode#MAPPER}: the first port that this node may listen on
- * @param highest of {@link Mode#MAPPER}: the last one
+ * @param mode applies unless the node name includes a port
+ * @param base for {@link Mode#COMPUTED}: the port of a name that does not end in digits
+ * @param mapper for {@link Mode#MAPPER}: the port of each host's port mapper
+ * @param lowest for {@link Mode#MAPPER}: the first port that this node may listen on
+ * @param highest for {@link Mode#MAPPER}: the last such port
  */
 public record BusPorts(Mode mode, int base, int mapper, int lowest, int highest) {
 
@@ -19,19 +19,15 @@ public record BusPorts(Mode mode, int base, int mapper, int lowest, int highest)
 
   public static final BusPorts DEFAULT = new BusPorts(Mode.COMPUTED, 4370, 4369, 6369, 6369);
 
-  /** How a port follows from a name. */
+  /** The ways to find the port for a node name. */
   public enum Mode {
-    /** The base and the number at the end of the name: {@code sup2} listens at 4372. */
+    /** The base plus the number at the end of the name: {@code sup2} listens on 4372. */
     COMPUTED,
-    /** The host's port mapper knows it: epmd's protocol. */
+    /** The port is looked up in the host's epmd-compatible port mapper. */
     MAPPER
   }
 
-  /**
-   * The port in a name, or else the one that {@link Mode#COMPUTED} gives it.
-   *
-   * @return empty when the number at the end of the name leads beyond the last port
-   */
+  /** The port in the name, or else the computed one; empty if that is above 65535. */
   public OptionalInt computed(NodeName node) {
     if (node.port() != 0) {
       return OptionalInt.of(node.port());

@@ -4,19 +4,18 @@ import io.sentinelha.quorum.roster.NodeName;
 import java.time.Duration;
 
 /**
- * What an operator says about the cluster that a supervisor belongs to.
+ * The configuration of a supervisor's cluster membership.
  *
  * @param self this node's name
- * @param name the cluster's
- * @param secret what its members prove to each other that they know
- * @param ports where they listen for each other
- * @param discovery where others are looked for
- * @param retry how long after a search the next one begins
- * @param bootstrapExpect how many nodes must agree before there is a first list of members
- * @param minVoters the fewest members among whom a leader can be elected
- * @param autoheal how long after a partition a node that is behind is brought up to date; zero:
- *     never by itself
- * @param autoclean how long a member must be down before it is removed; zero: never by itself
+ * @param name the cluster's name
+ * @param secret authenticates the members to each other
+ * @param ports how their bus ports are determined
+ * @param discovery how other nodes are found
+ * @param retry the interval between discovery attempts
+ * @param bootstrapExpect how many nodes must agree to found the cluster
+ * @param minVoters the fewest members among which a leader can be elected
+ * @param autoheal how long after a partition an outdated member is updated; zero for never
+ * @param autoclean how long a member must be down before it is removed; zero for never
  * @param autocleanMinMembers how many members such a removal must leave
  */
 public record ClusterSettings(

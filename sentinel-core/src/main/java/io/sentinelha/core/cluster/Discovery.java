@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a supervisor that is in no cluster looks for others. */
+/** How a supervisor without a cluster finds other nodes. */
 public sealed interface Discovery {
 
-  /** Nowhere: only a command makes it join. */
+  /** No discovery: the node joins only on an operator's command. */
   record Manual() implements Discovery {}
 
-  /** Among these names. */
+  /** A fixed list of node names. */
   record Static(List<NodeName> seeds) implements Discovery {
     public Static {
       seeds = List.copyOf(seeds);
@@ -21,13 +21,12 @@ public sealed interface Discovery {
   }
 
   /**
-   * Among those who answer in a multicast group.
+   * The nodes that answer in a multicast group.
    *
-   * @param group its address
-   * @param ports the first that is free is listened on; all are called
-   * @param iface the local address to send from and to listen on
+   * @param ports the node listens on the first free one, and sends to all
+   * @param iface the local address to send from and listen on
    * @param ttl how many routers a datagram may pass; 0 keeps it on this host
-   * @param loop whether other nodes on this host hear it
+   * @param loop whether other nodes on this host receive it
    */
   record Multicast(String group, List<Integer> ports, String iface, int ttl, boolean loop)
       implements Discovery {
@@ -36,16 +35,10 @@ public sealed interface Discovery {
     }
   }
 
-  /**
-   * Among the addresses of a DNS name.
-   *
-   * @param name asked for
-   * @param app the part before the {@code @} of everybody's name
-   * @param type of the records
-   */
+  /** The records of a DNS name; {@code app} is the part of each node name before the @. */
   record Dns(String name, String app, RecordType type) implements Discovery {}
 
-  /** The DNS records that are asked for. */
+  /** The type of DNS record to query. */
   enum RecordType {
     A,
     AAAA,
@@ -53,13 +46,13 @@ public sealed interface Discovery {
   }
 
   /**
-   * Among those who have registered in etcd, by its v3 JSON gateway.
+   * The nodes registered in etcd, read through its v3 JSON gateway.
    *
    * @param endpoints tried in this order
-   * @param prefix in front of all keys
-   * @param ttl after which a node that died is no longer registered
-   * @param authority the certificate that signed the servers'; the system's when empty
-   * @param certificate and {@code key}: shown to the servers
+   * @param prefix of all keys
+   * @param ttl how long the registration of a failed node remains
+   * @param authority the CA certificate of the servers; the system's trust store if empty
+   * @param certificate the client certificate, with {@code key}
    */
   record Etcd(
       List<URI> endpoints,
@@ -75,17 +68,15 @@ public sealed interface Discovery {
   }
 
   /**
-   * Among the pods behind a Kubernetes service.
+   * The pods behind a Kubernetes service.
    *
-   * @param server the API's address
-   * @param service whose endpoints are read
-   * @param namespace it is in
-   * @param addressType what the part behind the {@code @} is made of
-   * @param app the part before it
-   * @param suffix behind names of hosts; may be empty
-   * @param notReady whether pods that are not ready are found too
-   * @param insecure whether the server's certificate need not be one that is trusted
-   * @param account the folder with the service account's token and authority
+   * @param server the address of the API server
+   * @param addressType how the host part of a node name is built
+   * @param app the part of each node name before the {@code @}
+   * @param suffix appended to host names; may be empty
+   * @param notReady whether to include pods that are not ready
+   * @param insecure whether to accept any server certificate
+   * @param account the directory with the service account's token and CA certificate
    */
   record Kubernetes(
       URI server,
@@ -99,7 +90,7 @@ public sealed interface Discovery {
       Path account)
       implements Discovery {}
 
-  /** What the name of a pod's host is made of. */
+  /** How the host part of a pod's node name is built. */
   enum AddressType {
     IP,
     DNS,

@@ -4,7 +4,7 @@ import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC-SHA256, which every Java has. */
+/** Creates HMAC-SHA256 instances. */
 public final class Hmac {
 
   public static final int LENGTH = 32;
@@ -13,11 +13,7 @@ public final class Hmac {
 
   private Hmac() {}
 
-  /**
-   * Ready for the first byte; ready again after each result.
-   *
-   * @param key at least a byte
-   */
+  /** The key must not be empty. */
   public static Mac by(byte[] key) {
     try {
       Mac mac = Mac.getInstance(NAME);

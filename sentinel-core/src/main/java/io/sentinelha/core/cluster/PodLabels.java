@@ -3,11 +3,11 @@ package io.sentinelha.core.cluster;
 import java.nio.file.Path;
 
 /**
- * Where the pods of the data nodes are found, so that the master's can be labelled.
+ * The settings for labelling the master's Kubernetes pod.
  *
- * @param selector of those pods, in Kubernetes' syntax
+ * @param selector the label selector of the data nodes' pods
  * @param server host and port of the API server
- * @param account folder with the files token, ca.crt and namespace
+ * @param account the directory with the files token, ca.crt and namespace
  */
 public record PodLabels(String selector, String server, Path account) {
 

@@ -2,7 +2,7 @@ package io.sentinelha.core.cluster;
 
 import java.nio.charset.StandardCharsets;
 
-/** A word that only members of a cluster know. Never shown: as text it is three stars. */
+/** The shared secret of a cluster. {@link #toString} hides it. */
 public record Secret(String text) {
 
   public byte[] bytes() {

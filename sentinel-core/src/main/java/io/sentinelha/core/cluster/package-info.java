@@ -1,4 +1,4 @@
-/** What an operator says about the cluster that a supervisor belongs to. Values only. */
+/** The configuration values for cluster membership and discovery. */
 @NullMarked
 package io.sentinelha.core.cluster;
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** SENTINEL CLUSTER: who belongs together, and how that changes. */
+/** SENTINEL CLUSTER: shows and changes cluster membership. */
 final class ClusterCommands {
 
   static final String NONE =
@@ -72,7 +72,7 @@ final class ClusterCommands {
     }
   }
 
-  /** Without a host it is one on the host of the node that is asked. */
+  /** A name without a host gets the host of the node that received the command. */
   static NodeName name(String text, ClusterStatus asked) {
     return NodeName.parse(text, asked.self().name().host());
   }
@@ -92,7 +92,7 @@ final class ClusterCommands {
     }
   }
 
-  /** As {@code NOQUORUM}: one word, as the errors of Redis begin with. */
+  /** The error code as one word, such as {@code NOQUORUM}. */
   private static String code(Refusal refusal) {
     return refusal.name().replace("_", "").toUpperCase(Locale.ROOT);
   }

@@ -6,7 +6,8 @@ import io.sentinelha.core.engine.SupervisorView.PrimaryView;
 import java.util.StringJoiner;
 
 /**
- * The {@code flags} field: words joined by commas, in a fixed order; clients look for substrings.
+ * Builds the {@code flags} field of a master, replica or supervisor. The order is fixed, because
+ * clients search it for substrings.
  */
 final class Flags {
 

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** SENTINEL CONFIG: the settings that belong to no primary. */
+/** SENTINEL CONFIG GET and SET: the settings that are not specific to one master. */
 final class GlobalConfig {
 
   private static final String USAGE =
@@ -82,7 +82,7 @@ final class GlobalConfig {
     values.put("announce-ip", me.announceIp());
     values.put("announce-port", Integer.toString(me.announcePort()));
     values.put("sentinel-user", me.peerAuth().user().orElse(""));
-    // Redis Sentinel shows it. Whoever must know it has it; whoever looks over a shoulder must not.
+    // Unlike Redis Sentinel, never reveal the password.
     values.put("sentinel-pass", me.peerAuth().password().map(p -> HIDDEN).orElse(""));
     values.put("loglevel", host.logLevel());
     membership.get().ifPresent(cluster -> values.putAll(LiveOptions.of(cluster)));

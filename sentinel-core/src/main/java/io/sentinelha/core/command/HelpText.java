@@ -4,7 +4,7 @@ import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import java.util.List;
 
-/** SENTINEL HELP. */
+/** The reply to SENTINEL HELP. */
 final class HelpText {
 
   private static final List<String> LINES =

@@ -3,47 +3,43 @@ package io.sentinelha.core.command;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What commands may ask of the process that they run in. */
+/** The information and operations of the supervisor process that commands use. */
 public interface Host {
 
-  /** The software's own version. */
   String version();
 
-  /** 40 characters, new at each start. */
+  /** The 40-character run ID, new at each start. */
   String runId();
 
   int port();
 
-  /** Connections that are accepted at a time. */
   long mostClients();
 
-  /** Where the configuration was read from. */
   String configFile();
 
-  /** How long the process has run. */
   long uptimeSeconds();
 
   /** debug, verbose, notice, warning or nothing. */
   String logLevel();
 
-  /** Changes the log level, to one of those words; it is saved with the configuration. */
+  /** Changes the log level, which is saved with the configuration. */
   void setLogLevel(String level);
 
-  /** Has the next save of the configuration say this in a line of its own. */
+  /** Sets a directive in the configuration file at the next save. */
   void setLine(String directive, String value);
 
-  /** Whether scripts cannot be changed while it runs. */
+  /** Whether deny-scripts-reconfig is on. */
   boolean keepsScripts();
 
-  /** Whether something stands at that path that can be run. */
+  /** Whether the path is an executable file. */
   boolean canRun(String path);
 
-  /** Finds out whether a host name leads anywhere; answers on any thread. */
+  /** Reports, on any thread, whether a host name resolves. */
   void lookUp(String name, Consumer<Boolean> then);
 
-  /** The scripts that run or wait. */
+  /** The running and queued scripts. */
   List<PendingScript> scripts();
 
-  /** Ends the process in good order; returns at once. */
+  /** Starts an orderly shutdown and returns at once. */
   void shutDown();
 }

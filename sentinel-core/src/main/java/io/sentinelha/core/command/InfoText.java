@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** INFO: sections of lines, under the names that collectors look for. */
+/** Builds a supervisor's INFO reply, with the section and field names of Redis Sentinel. */
 public final class InfoText {
 
-  /** The version of Redis Sentinel whose replies these are; clients choose features by it. */
+  /** The Redis Sentinel version to report; clients select features by it. */
   public static final String COMPATIBLE_VERSION = "7.2.0";
 
   private static final List<String> SECTIONS =
@@ -53,7 +53,7 @@ public final class InfoText {
         parts.add(section(section, call.server()));
       }
     }
-    // Plain in both protocols: Redis Sentinel, unlike a data node, never sends it verbatim.
+    // A bulk string in RESP3 too: unlike a data node, Redis Sentinel never sends it verbatim.
     reply.bulk(String.join("\r\n", parts));
   }
 
@@ -74,11 +74,12 @@ public final class InfoText {
             .with("redis_version", COMPATIBLE_VERSION)
             .with("sentinelha_version", host.version())
             .with("sentinelha_votes", view.get().canVote() ? 1 : 0);
-    if (view.get().electorate().isPresent()) { // Others count it by Redis Sentinel's rules if not.
+    // Without it, peers count this one as a Redis Sentinel.
+    if (view.get().electorate().isPresent()) {
       lines.with("sentinelha_list", 1);
     }
     String zone = view.get().identity().zone();
-    if (!zone.isEmpty()) { // Peers read it here, because a hello has no room for it.
+    if (!zone.isEmpty()) { // Peers read it here, because a hello message has no field for it.
       lines.with("availability_zone", zone);
     }
     return lines
@@ -97,7 +98,7 @@ public final class InfoText {
         .text();
   }
 
-  /** As uname has it. */
+  /** The architecture as uname reports it. */
   private static String machine() {
     String name = property("os.arch");
     return name.equals("amd64") ? "x86_64" : name;
@@ -163,10 +164,7 @@ public final class InfoText {
         + ",status="
         + primary.status()
         + ",address="
-        + primary
-            .node()
-            .address()
-            .host() // Bare, even if it contains colons: so it has always been.
+        + primary.node().address().host() // Without brackets even for IPv6, for compatibility.
         + ":"
         + primary.node().address().port()
         + ",slaves="

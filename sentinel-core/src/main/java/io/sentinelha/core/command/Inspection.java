@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The subcommands of SENTINEL that only look. Each answers from the last published view. */
+/** The read-only SENTINEL subcommands, answered from the engine's last published view. */
 final class Inspection {
 
   static final CommandError NO_SUCH_PRIMARY = CommandError.of("ERR No such master with that name");
@@ -28,7 +28,7 @@ final class Inspection {
   private final Host host;
 
   /**
-   * @param clock the clock of the view's moments, in milliseconds
+   * @param clock the clock of the view's timestamps, in milliseconds
    */
   Inspection(Supplier<SupervisorView> view, LongSupplier clock, Host host) {
     this.view = view;

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The fields of a primary, a replica or a supervisor, in the order that clients count on: some read
- * them by position. Every value is a string, numbers too, in both protocols.
+ * Writes the reply fields of a master, replica or supervisor in Redis Sentinel's order, because
+ * some clients read them by position. Every value is a string, in RESP2 and RESP3.
  */
 final class InstanceFields {
 
@@ -142,7 +142,7 @@ final class InstanceFields {
     add("role-reported-time", age(node.reportedRoleSince()));
   }
 
-  /** How long ago a moment was; 0 for one that never was. */
+  /** The milliseconds since a timestamp; 0 if it is unset. */
   private long age(long moment) {
     return moment < 0 ? 0 : Math.max(0, now - moment);
   }

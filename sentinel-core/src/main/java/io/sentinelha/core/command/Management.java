@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/** The subcommands of SENTINEL that want something of the engine, and the hellos of peers. */
+/** The SENTINEL subcommands that go through the engine, and PUBLISH of peers' hello messages. */
 final class Management {
 
   private static final int HIGHEST_PORT = 65_535;
@@ -52,13 +52,13 @@ final class Management {
     this.host = host;
   }
 
-  /** Places an order; the connection answers when the engine does. */
+  /** Submits a request to the engine and replies with its answer. */
   void place(Call call, LongFunction<Event> order) {
     Deferred later = call.defer();
     orders.place(order, answer -> later.complete(reply -> write(reply, answer)));
   }
 
-  /** Places an order whose outcome is no matter; the answer follows when it took effect. */
+  /** Submits a request and, once the engine has handled it, sends the given reply instead. */
   private void place(
       Call call, LongFunction<Event> order, Consumer<io.sentinelha.resp.Reply> answer) {
     Deferred later = call.defer();
@@ -88,7 +88,7 @@ final class Management {
     long port = request.number(3);
     String ip = request.text(2);
     Candidate candidate = Candidate.read(request.text(5));
-    // Peers ask about hundreds of primaries at once, and each vote must be saved first.
+    // Keep reading: peers ask about hundreds of masters at once, and each vote is saved first.
     OpenReply later = call.leaveOpen();
     orders.place(
         id ->
@@ -214,7 +214,7 @@ final class Management {
     place(call, id -> new Event.Switchover(id, name, wanted, millis));
   }
 
-  /** Without a stamp it is an operator's; with one, a peer hands an order on. */
+  /** An operator's PAUSE has no STAMP; one forwarded by a peer has. */
   void pause(Call call) {
     Args request = call.args();
     String name = request.text(2);
@@ -246,12 +246,12 @@ final class Management {
   }
 
   private void pause(Call call, String name, long millis, long stamp, String reason) {
-    String words = reason.replace('"', '\''); // It stands in quotes where it is told.
+    String words = reason.replace('"', '\''); // Events show the reason in double quotes.
     long wall = System.currentTimeMillis();
     place(call, id -> new Event.PauseFailovers(id, name, millis, wall, stamp, words));
   }
 
-  /** The stamp that ends a request; 0 for none, and a syntax error for anything else. */
+  /** Parses the optional STAMP at the end of a request; 0 if there is none. */
   private static long stamp(Args request, int at, String usage) {
     if (request.count() == at) {
       return 0;
@@ -283,7 +283,7 @@ final class Management {
       place(call, id -> new Event.Retune(id, changes));
       return;
     }
-    // Those before a bad one stay applied, as in Redis Sentinel.
+    // Options before an invalid one still apply, as in Redis Sentinel.
     String text = objection.get();
     place(call, id -> new Event.Retune(id, changes), answer -> answer.error(text));
   }
@@ -312,7 +312,7 @@ final class Management {
     return Optional.empty();
   }
 
-  /** What was ordered before is void; what stands before a bad word or HELP counts. */
+  /** Replaces earlier simulations; options before an invalid one or HELP still apply. */
   void simulateFailure(Call call) {
     Args request = call.args();
     int end = 2;
@@ -344,7 +344,7 @@ final class Management {
         });
   }
 
-  /** Peers hand over their hellos by PUBLISH; nothing else can be published here. */
+  /** Peers send their hello messages with PUBLISH; no other channel is accepted. */
   void publish(Call call) {
     Args request = call.args();
     if (!request.text(1).equals(Hello.CHANNEL)) {

@@ -5,17 +5,17 @@ import io.sentinelha.core.engine.Reply;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/** The way to the engine. */
+/** Lets command handlers submit requests and events to the engine thread. */
 public interface Orders {
 
   /**
-   * Asks the engine for something that it answers.
+   * Submits a request.
    *
-   * @param order makes the event from the request id given out for it
-   * @param then takes the answer, once, on another thread; never called if the process ends first
+   * @param order builds the event from its request id
+   * @param then receives the reply once, on another thread, unless the process ends first
    */
   void place(LongFunction<Event> order, Consumer<Reply> then);
 
-  /** Tells the engine something that it does not answer. */
+  /** Submits an event that has no reply. */
   void tell(Event event);
 }

@@ -3,11 +3,11 @@ package io.sentinelha.core.command;
 import java.util.List;
 
 /**
- * A script that runs, or waits for its turn or its next try.
+ * A running or queued script, as SENTINEL PENDING-SCRIPTS lists it.
  *
  * @param words the program and its arguments
- * @param pid 0 unless it runs
- * @param millis for how long it has run, or how long it will wait
+ * @param pid 0 unless it is running
+ * @param millis how long it has run, or how long until it starts
  * @param runs how often it was started
  */
 public record PendingScript(

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, and REMOVALS, by which peers hand them on. */
+/** SENTINEL REMOVE-REPLICA and REMOVE-SUPERVISOR, and REMOVALS, which forwards them to peers. */
 final class RemovalCommands {
 
   private final Supplier<SupervisorView> view;
@@ -43,7 +43,7 @@ final class RemovalCommands {
     place(call, Removal.Kind.REPLICA, address);
   }
 
-  /** With a member list, a voter leaves by a membership change, and so for all masters. */
+  /** In a cluster, removing a voter is a membership change, so it applies to all masters. */
   void supervisor(Call call) {
     String subject = address(call.args().text(3)).orElse(call.args().text(3));
     SupervisorView.PrimaryView primary = view.get().primaries().get(call.args().text(2));

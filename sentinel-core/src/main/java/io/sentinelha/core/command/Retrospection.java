@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The subcommands of SENTINEL that look back. */
+/** SENTINEL HISTORY and EXPLAIN, which show past failovers. */
 final class Retrospection {
 
   private static final int USUAL_COUNT = 20;

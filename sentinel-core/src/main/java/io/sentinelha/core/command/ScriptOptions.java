@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Finds out whether {@code SENTINEL SET} names scripts that it may not, or that cannot be run. The
- * engine knows nothing of files, so this is looked at before.
+ * Checks that the script options of {@code SENTINEL SET} are allowed and executable. The engine has
+ * no access to files, so this runs first.
  */
 final class ScriptOptions {
 
@@ -23,11 +23,7 @@ final class ScriptOptions {
           "client-reconfig-script",
           "ERR Client reconfiguration script seems non existing or non executable");
 
-  /**
-   * The first option that must be refused.
-   *
-   * @param index where it stands; those before it take effect
-   */
+  /** The first rejected option; those before {@code index} take effect. */
   record Refusal(int index, String error) {}
 
   private ScriptOptions() {}

@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The commands of a supervisor, besides those that every server has for its connections. */
+/**
+ * Registers the supervisor-specific commands with their handlers, and handles ROLE and SHUTDOWN.
+ */
 public final class SentinelCommands {
 
   private final Supplier<SupervisorView> view;
@@ -30,9 +32,8 @@ public final class SentinelCommands {
   private final RemovalCommands removals;
 
   /**
-   * @param view the last published view
-   * @param clock the clock of the view's moments, in milliseconds
-   * @param membership empty when this supervisor has no list of members
+   * @param clock the clock of the view's timestamps, in milliseconds
+   * @param membership empty if no cluster is configured
    */
   public SentinelCommands(
       Supplier<SupervisorView> view,
@@ -53,7 +54,6 @@ public final class SentinelCommands {
     this.info = new InfoText(view, clock, host);
   }
 
-  /** Says what those of the table do that are a supervisor's own. */
   void register(Registry registry) {
     registry
         .on("sentinel|get-master-addr-by-name", inspection::addressByName)
@@ -106,7 +106,7 @@ public final class SentinelCommands {
     names.forEach(reply::bulk);
   }
 
-  /** Everything is on disk already, so the variants of SHUTDOWN do not differ here. */
+  /** All state is already on disk, so the SHUTDOWN options have no effect. */
   private void answerShutdown(Call call) {
     Set<String> options = new HashSet<>();
     for (int i = 1; i < call.args().count(); i++) {

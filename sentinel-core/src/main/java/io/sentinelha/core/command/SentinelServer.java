@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that a supervisor answers, without its sockets. */
+/** The supervisor's command server: command table, ACL and pub/sub, without the network layer. */
 public final class SentinelServer extends CommandServer {
 
   /** The table of all commands, as a resource. */
@@ -54,11 +54,11 @@ public final class SentinelServer extends CommandServer {
   private final Acl acl;
 
   /**
-   * A server without settings; {@link #open} must follow.
+   * Creates an unconfigured server; {@link #open} must follow.
    *
-   * @param scheduler runs tasks on the thread that calls the server
-   * @param more registers what belongs to the sockets
-   * @param onRejected told why a connection was not accepted
+   * @param scheduler runs tasks on the server's thread
+   * @param more registers the settings of the network layer
+   * @param onRejected receives the reason for each rejected connection
    */
   public SentinelServer(
       RandomGenerator random,
@@ -97,12 +97,11 @@ public final class SentinelServer extends CommandServer {
     onRejected.accept(reason);
   }
 
-  /** Who may come in, and what they may do. */
   public Acl acl() {
     return acl;
   }
 
-  /** Tells subscribers of an event. Any thread may call it. */
+  /** Publishes an event to subscribers. Thread-safe. */
   public void publish(String channel, String message) {
     byte[] text = message.getBytes(UTF_8);
     scheduler().after(0, () -> pubSub().publish(Bytes.utf8(channel), text));

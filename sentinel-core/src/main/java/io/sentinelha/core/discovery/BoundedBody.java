@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a server answers, and gives up once it is longer than anything useful. */
+/** Collects an HTTP response body, and fails if it exceeds 1 MiB. */
 final class BoundedBody implements BodySubscriber<byte[]> {
 
   static final int MOST_BYTES = 1 << 20;

@@ -9,17 +9,15 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 
 /**
- * What nodes say to each other in a multicast group.
+ * A multicast discovery query or reply.
  *
  * <pre>
  * "SHD1"  kind  nonce     length  cluster  length  node   HMAC-SHA256 of all before
  * 4       1     16 bytes  2                2              32 bytes
  * </pre>
  *
- * @param kind a question, or the answer to one
- * @param nonce made up for each question and repeated in its answers, so that an old answer is no
- *     answer
- * @param node who speaks
+ * @param nonce random for each query and echoed in its replies, so old replies cannot be replayed
+ * @param node the sender
  */
 record Datagram(Kind kind, Nonce nonce, NodeName node) {
 
@@ -43,22 +41,21 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
     }
   }
 
-  /** A number that nobody can foresee: 16 bytes. */
   record Nonce(long high, long low) {}
 
-  /** With the longest names that there may be; it need not fit into one packet. */
+  /** Enough for the longest names; a datagram need not fit in one packet. */
   static final int MOST_BYTES = 2_048;
 
-  private static final int MAGIC = 0x53484431; // The last digit is the version of the form.
+  private static final int MAGIC = 0x53484431; // The last character is the format version.
   private static final int LONGEST_CLUSTER = 1_024;
 
-  /** Writes and reads the datagrams of one cluster: only who knows its secret can write them. */
+  /** Encodes and decodes the datagrams of one cluster, authenticated with its secret. */
   static final class Codec {
 
     private final byte[] cluster;
     private final byte[] key;
 
-    /** The secret is not used as it is: nothing sealed here is valid anywhere else. */
+    /** The key has a prefix, so that these MACs are not valid on the cluster bus. */
     Codec(String cluster, byte[] secret) {
       this.cluster = cluster.getBytes(StandardCharsets.UTF_8);
       if (this.cluster.length > LONGEST_CLUSTER) {
@@ -83,9 +80,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
     }
 
     /**
-     * Reads what somebody sent.
-     *
-     * @throws IllegalArgumentException saying why it is not for us
+     * @throws IllegalArgumentException if the datagram is malformed or not from this cluster
      */
     Datagram read(byte[] bytes) {
       try {

@@ -20,20 +20,19 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * Makes names of the records of a DNS name.
+ * Discovers nodes from the A, AAAA or SRV records of a DNS name.
  *
- * <p>The JDK's DNS provider asks the machine's name servers itself: it keeps no answers, goes on to
- * the next server, asks again by TCP when an answer is long, and tells an unknown name from a
- * server that fails. {@link java.net.InetAddress} does none of that, and Netty's resolver needs
- * threads of its own and leaves the choice of servers to its caller. Neither the hosts file nor
- * search domains are looked at.
+ * <p>It uses the JDK's JNDI provider, which does not cache, tries the next server, retries long
+ * answers over TCP, and distinguishes an unknown name from a server failure. {@link
+ * java.net.InetAddress} does none of that, and Netty's resolver needs its own threads and a list of
+ * servers. The hosts file and search domains are not used.
  */
 final class DnsFinder implements Finder {
 
   /** The name servers of the machine. */
   private static final String SYSTEM = "dns:";
 
-  /** The first wait; each further one is twice as long. */
+  /** The initial timeout; it doubles with each retry. */
   private static final String PATIENCE_MILLIS = "1000";
 
   private static final String TRIES = "2";
@@ -81,8 +80,8 @@ final class DnsFinder implements Finder {
     }
   }
 
-  // JNDI can be made to run what a server sends, by a name with the scheme of another provider:
-  // such a name never gets here, and this provider makes nothing but text of answers.
+  // JNDI can execute remote code if a name has another provider's scheme. DNS_NAME excludes such
+  // names, and the DNS provider returns only text.
   @SuppressWarnings({"BanJNDI", "JdkObsolete"})
   private List<String> records() throws NamingException {
     Hashtable<String, String> environment = new Hashtable<>();
@@ -98,10 +97,10 @@ final class DnsFinder implements Finder {
               .getAttributes(new CompositeName().add(settings.name()), new String[] {type})
               .get(type);
       List<String> records = new ArrayList<>();
-      if (found != null) { // The name may have records of other types alone.
+      if (found != null) { // The name may only have records of other types.
         Collections.list(found.getAll()).forEach(record -> records.add(record.toString()));
       }
-      records.removeIf(record -> record.endsWith(" .")); // SRV's word for "no such service".
+      records.removeIf(record -> record.endsWith(" .")); // SRV for "no such service".
       return records;
     } finally {
       context.close();

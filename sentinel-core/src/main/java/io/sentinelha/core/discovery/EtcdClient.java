@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Speaks the JSON form of etcd's third protocol with whichever server answers, beginning with the
- * one that did last. A request may be carried out twice.
+ * A client for etcd's v3 JSON gateway. It tries each endpoint, starting with the last one that
+ * worked, so a request may be executed twice.
  */
 final class EtcdClient {
 
@@ -24,12 +24,7 @@ final class EtcdClient {
     this.client = client;
   }
 
-  /**
-   * Asks one server after another.
-   *
-   * @param path behind {@code /v3/}
-   * @throws IOException saying of each server why it did not do it
-   */
+  /** Posts to {@code /v3/path}; the exception lists the error of each endpoint. */
   JsonNode post(String path, ObjectNode body) throws IOException {
     List<String> reasons = new ArrayList<>();
     int first = last;

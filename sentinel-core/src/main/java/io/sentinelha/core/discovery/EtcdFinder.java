@@ -14,10 +14,9 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Reads who has registered in etcd, and registers this node: {@code
- * <prefix>/<cluster>/nodes/<name>} has the name as its value.
- *
- * <p>No lock is taken there: who founds a cluster is agreed by the nodes themselves.
+ * Discovers nodes in etcd and registers this one: the key {@code <prefix>/<cluster>/nodes/<name>}
+ * has the name as its value. It takes no lock, because the nodes agree among themselves on founding
+ * a cluster.
  */
 final class EtcdFinder implements Finder {
 
@@ -33,7 +32,7 @@ final class EtcdFinder implements Finder {
   }
 
   /**
-   * @param patience the longest time for one answer of one server
+   * @param patience the timeout of one request to one endpoint
    */
   EtcdFinder(ClusterSettings cluster, Discovery.Etcd settings, Duration patience) {
     this.folder = settings.prefix() + "/" + cluster.name() + "/nodes/";
@@ -61,12 +60,12 @@ final class EtcdFinder implements Finder {
     return sieve.names(entries, this::name);
   }
 
-  /** The first key that does not begin with the folder's name, which ends in a slash. */
+  /** The first key after all keys with this prefix, which ends in a slash. */
   private static String behind(String folder) {
     return folder.substring(0, folder.length() - 1) + (char) ('/' + 1);
   }
 
-  /** An entry of a folder inside is somebody else's, even if its value looks like a name. */
+  /** Rejects keys under a longer prefix, even if their value looks like a node name. */
   private NodeName name(JsonNode entry) {
     String value = text(entry.path("value"));
     String key = text(entry.path("key"));

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Keeps a key in etcd for as long as somebody refreshes it, whatever happens to etcd's data. */
+/** Keeps a key in etcd under a lease, and recreates both if etcd loses them. */
 final class EtcdLease {
 
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -18,7 +18,7 @@ final class EtcdLease {
   private String id = "";
 
   /**
-   * @param key and {@code value}: in Base64
+   * @param key in Base64, like {@code value}
    * @param ttl how long the key stays without a refresh; etcd counts in seconds
    */
   EtcdLease(EtcdClient etcd, String key, String value, Duration ttl) {
@@ -28,7 +28,7 @@ final class EtcdLease {
     this.ttl = ttl;
   }
 
-  /** Afterwards the key is there, and held by a lease that has its whole life before it. */
+  /** Renews the lease and makes sure that it holds the key. */
   void refresh() throws IOException {
     if (id.isEmpty() || !isAlive()) {
       id = "";
@@ -38,7 +38,7 @@ final class EtcdLease {
     holdKey();
   }
 
-  /** A lease that etcd does not know is answered like any other, but without a time to live. */
+  /** For an unknown lease, etcd replies with success but no TTL. */
   private boolean isAlive() throws IOException {
     JsonNode answer = etcd.post("lease/keepalive", JSON.objectNode().put("ID", id));
     return answer.path("result").path("TTL").asLong() > 0;

@@ -7,40 +7,35 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * One way to find the names of others. Methods may take some seconds, so they are called by a
- * thread of their own, one after another; an interrupt ends a search early. Nothing is remembered
- * between two searches, and a failure leaves the finder as it was: the next search may work.
+ * A discovery method: finds the names of other nodes. Methods may block for seconds and are called
+ * from one dedicated thread; an interrupt ends a search early. Results are not cached, and a failed
+ * search may be retried.
  */
 public interface Finder extends AutoCloseable {
 
   /**
-   * The names that are found now, sorted and each once, perhaps with this node's own among them.
+   * Returns the names found now, sorted and distinct, possibly including this node's own.
    *
-   * @return empty when the question was answered, and the answer is nobody
-   * @throws IOException when there was no answer that can be used; the message says what was asked,
-   *     and why it failed
+   * @throws IOException if the lookup failed; a successful lookup without nodes is an empty list
    */
   List<NodeName> find() throws IOException;
 
   /**
-   * Lets others find this node from now on, where that takes a registration: it is kept alive until
-   * {@link #unregister()}, also over failures of the service.
+   * Registers this node, if the method needs that, and keeps it registered until {@link
+   * #unregister()}, also across outages of the service.
    *
-   * @throws IOException when it has not worked yet; it is tried on without another call
+   * @throws IOException if the first attempt failed; it is retried in the background
    */
   default void register() throws IOException {}
 
-  /** Ends the registration at once, if the service can be reached; it ends by itself otherwise. */
+  /** Removes the registration; if the service is unreachable, it expires instead. */
   default void unregister() {}
 
-  /** Ends the registration, and all that runs in the background. */
+  /** Unregisters and stops all background work. */
   @Override
   default void close() {}
 
-  /**
-   * The one that is set. It asks nobody before it is told to; where others are found by multicast
-   * it answers them from now on.
-   */
+  /** Creates the configured finder. A multicast finder answers other nodes from now on. */
   static Finder of(ClusterSettings settings) {
     Discovery where = settings.discovery();
     if (where instanceof Discovery.Manual) {

@@ -20,12 +20,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks servers for JSON. An answer is bounded in time and size as a whole, and certificates that
- * have been replaced on disk are used without a restart.
+ * An HTTP client for JSON APIs. It limits the time and size of each response, and picks up replaced
+ * certificate files without a restart.
  */
 final class JsonClient {
 
-  /** What a server said, with any status; {@code json} is missing when it was something else. */
+  /** A response with any status; {@code json} is a missing node if the body is not JSON. */
   record Answer(int status, JsonNode json) {}
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,14 +36,13 @@ final class JsonClient {
   private @Nullable HttpClient client;
 
   /**
-   * @param patience the longest time for one answer, from the connection to its last byte
+   * @param patience the timeout from connecting to the last byte of the response
    */
   JsonClient(Trust trust, Duration patience) {
     this.trust = trust;
     this.patience = patience;
   }
 
-  /** Begins a request. */
   static HttpRequest.Builder to(String address) throws IOException {
     try {
       return HttpRequest.newBuilder(URI.create(address)).header("Accept", "application/json");
@@ -52,11 +51,7 @@ final class JsonClient {
     }
   }
 
-  /**
-   * Sends a request and waits.
-   *
-   * @throws IOException saying why there is no answer, but not from whom
-   */
+  /** Sends a request and waits. The exception gives the cause, but does not name the server. */
   Answer send(HttpRequest request) throws IOException {
     CompletableFuture<HttpResponse<byte[]>> coming =
         client().sendAsync(request, head -> new BoundedBody());
@@ -89,7 +84,7 @@ final class JsonClient {
     return client;
   }
 
-  /** Errors may come as any text; a success that is no JSON is a broken one. */
+  /** An error response may be any text, but a successful one must be JSON. */
   private static JsonNode json(HttpResponse<byte[]> answer) throws IOException {
     try {
       return JSON.readTree(answer.body());

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Makes names of the pods behind a Kubernetes service, which the API server knows. */
+/** Discovers nodes from the endpoints of a Kubernetes service. */
 final class KubernetesFinder implements Finder {
 
   private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -114,7 +114,7 @@ final class KubernetesFinder implements Finder {
     return all;
   }
 
-  /** As the pods are told to call themselves. */
+  /** Must match the node name that the pod is configured with. */
   private NodeName name(JsonNode address) {
     String host =
         switch (settings.addressType()) {
@@ -125,7 +125,7 @@ final class KubernetesFinder implements Finder {
     return new NodeName(settings.app(), host, 0);
   }
 
-  /** Without a suffix there is no dot, and no other node could look the host up. */
+  /** Without a suffix, other nodes could not resolve the host name. */
   private String behind(String host, String service) {
     if (settings.suffix().isEmpty()) {
       throw new IllegalArgumentException(

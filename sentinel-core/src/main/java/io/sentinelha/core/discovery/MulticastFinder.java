@@ -20,18 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls into a multicast group and lists who answers; answers others for as long as it is open.
+ * Discovers nodes by sending a query to a multicast group, and answers the queries of others.
  *
- * <p>Answers go to the whole group at the asker's port, not to the asker alone: nodes on one host
- * may share a port, and a firewall needs to let nothing through but these ports.
+ * <p>Replies go to the whole group at the querying node's port, because nodes on one host may share
+ * a port, and so that a firewall only has to open the configured ports.
  */
 final class MulticastFinder implements Finder {
 
   /**
-   * How patient it is.
-   *
-   * @param answers how long a search waits for them
-   * @param look how long after a failure, or silence, the network is looked at again
+   * @param answers how long a search waits for replies
+   * @param look how long after a failure or silence the network interface is checked again
    */
   record Timing(Duration answers, Duration look) {
     static final Timing DEFAULT = new Timing(Duration.ofSeconds(3), Duration.ofSeconds(5));
@@ -39,7 +37,7 @@ final class MulticastFinder implements Finder {
 
   private static final Logger log = LoggerFactory.getLogger("discovery");
 
-  /** Others need not wait for more: they ask again. */
+  /** A rate limit; a node that gets no reply asks again. */
   private static final int MOST_ANSWERS_PER_SECOND = 100;
 
   private final Timing timing;
@@ -53,11 +51,11 @@ final class MulticastFinder implements Finder {
 
   private volatile @Nullable Search search;
 
-  // Of the listening thread.
+  // Used only by the listening thread.
   private long secondBegan = System.nanoTime();
   private int answersInSecond;
 
-  /** A question, and who has answered it. */
+  /** A query in progress, and the nodes that have replied. */
   private record Search(Datagram.Nonce nonce, Set<NodeName> names) {
     synchronized void add(NodeName name) {
       if (names.size() < Sieve.MOST_NAMES) {
@@ -83,7 +81,7 @@ final class MulticastFinder implements Finder {
     thread.start();
   }
 
-  /** This node is always among them. */
+  /** The result always includes this node. */
   @Override
   public List<NodeName> find() throws IOException {
     Datagram.Nonce nonce = new Datagram.Nonce(random.nextLong(), random.nextLong());
@@ -110,7 +108,7 @@ final class MulticastFinder implements Finder {
         hear(group.receive());
         isDeaf = false;
       } catch (SocketTimeoutException e) {
-        isDeaf = false; // Nobody spoke.
+        isDeaf = false;
       } catch (IOException e) {
         if (!isDeaf && closed.getCount() > 0) {
           log.atWarn().addKeyValue("reason", e.getMessage()).log("no multicast for now");

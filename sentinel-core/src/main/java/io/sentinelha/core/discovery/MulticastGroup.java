@@ -19,43 +19,41 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The socket by which this node speaks in a group and listens to it. It is opened when it is first
- * needed, and anew when the network was not there yet or is another one now: a membership ends with
- * its network, and nobody is told.
+ * The socket for a multicast group. It is opened on first use, and reopened when the network
+ * interface appears or changes, because group membership silently ends with its interface.
  */
 final class MulticastGroup implements Closeable {
 
-  /** An open socket, and the number of the network in which it has joined the group. */
+  /** An open socket, and the index of the interface on which it joined the group. */
   private record Member(DatagramChannel channel, int network) {}
 
   private final Discovery.Multicast settings;
   private final Duration look;
   private @Nullable Member member;
   private boolean isClosed;
-  private long lookedAt = System.nanoTime(); // Of the thread that listens.
+  private long lookedAt = System.nanoTime(); // Used only by the listening thread.
 
   /**
-   * @param look how often it is checked that the network is still the same
+   * @param look how often to check whether the interface has changed
    */
   MulticastGroup(Discovery.Multicast settings, Duration look) {
     this.settings = settings;
     this.look = look;
   }
 
-  /** Says something at all ports of the group. */
+  /** Sends to all configured ports of the group. */
   void call(byte[] content) throws IOException {
     for (int port : settings.ports()) {
       send(content, port);
     }
   }
 
-  /** Says something at one port of the group. */
   void send(byte[] content, int port) throws IOException {
     channel().send(ByteBuffer.wrap(content), new InetSocketAddress(settings.group(), port));
   }
 
   /**
-   * Waits for the next datagram; one that is too long is cut. Called by one thread.
+   * Waits for the next datagram, truncating one that is too long. Called by one thread.
    *
    * @throws SocketTimeoutException when there is none for a while
    */
@@ -92,7 +90,7 @@ final class MulticastGroup implements Closeable {
     try {
       return network(group()).getIndex();
     } catch (IOException e) {
-      return -1; // Joining again tells the reason.
+      return -1; // The next join reports the error.
     }
   }
 
@@ -120,7 +118,7 @@ final class MulticastGroup implements Closeable {
     return group;
   }
 
-  /** Nodes on one host may share a port if both allow it; another program's is passed over. */
+  /** Binds the first usable port; nodes on one host can share it through SO_REUSEADDR. */
   private DatagramChannel bind(InetAddress group) throws IOException {
     for (int port : settings.ports()) {
       DatagramChannel channel = DatagramChannel.open(family(group));
@@ -140,7 +138,7 @@ final class MulticastGroup implements Closeable {
         : StandardProtocolFamily.INET6;
   }
 
-  /** The one with the address that is set, or the one that leads to the group. */
+  /** The interface with the configured address, or else the one that routes to the group. */
   private NetworkInterface network(InetAddress group) throws IOException {
     InetAddress address = InetAddress.getByName(settings.iface());
     if (address.isAnyLocalAddress()) {

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what is odd about things that come from outside, each once: they come again every few
- * seconds, and as many different ones as somebody likes to make up.
+ * Logs each distinct warning about untrusted input once, up to a limit. Such input repeats every
+ * few seconds, and its sender can vary it without bound.
  */
 final class Once {
 
@@ -18,11 +18,6 @@ final class Once {
 
   private final Set<String> told = new HashSet<>();
 
-  /**
-   * @param what happened, as the line's text
-   * @param subject whom or what it is about
-   * @param reason why
-   */
   synchronized void warn(String what, String subject, String reason) {
     String about = printable(subject);
     String why = printable(reason);

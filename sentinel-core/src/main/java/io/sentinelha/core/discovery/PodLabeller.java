@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the master's label as soon as the view names another master, which the leader's does first.
- * It looks at the pods now and then besides: one that was made anew has no label.
+ * Keeps the Kubernetes master label on the right pod. It moves the label as soon as the supervisor
+ * sees a new master, and rechecks periodically because a recreated pod has no label.
  */
 public final class PodLabeller implements AutoCloseable {
 

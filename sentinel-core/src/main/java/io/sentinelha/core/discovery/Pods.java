@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a label on the pod of each master, for a service to select. Every supervisor may do it: the
- * epoch stands beside the label, so that one with an outdated view changes nothing, and a pod is
- * changed only in the version that was read.
+ * Sets the master label on pods through the Kubernetes API, for a service to select. Every
+ * supervisor may do so: an epoch annotation stops those with an outdated view, and each patch is
+ * conditional on the pod's resource version.
  */
 final class Pods {
 
@@ -30,7 +30,7 @@ final class Pods {
   private static final int FORBIDDEN = 403;
   private static final int CONFLICT = 409;
 
-  /** Where one supervisor takes a master to be. */
+  /** A master's host and configuration epoch, as this supervisor sees them. */
   record Master(String name, String host, long epoch) {}
 
   private final PodLabels settings;
@@ -44,7 +44,7 @@ final class Pods {
         new JsonClient(new Trust(authority, Optional.empty(), Optional.empty(), false), PATIENCE);
   }
 
-  /** Returns false when somebody changed a pod meanwhile, so that it must be done again. */
+  /** Returns false if a pod changed concurrently, so that the caller must retry. */
   boolean label(List<Master> masters) throws IOException {
     String query = "?labelSelector=" + URLEncoder.encode(settings.selector(), UTF_8);
     List<JsonNode> pods = send(request(query)).json().path("items").valueStream().toList();
@@ -53,7 +53,7 @@ final class Pods {
     for (Master master : masters) {
       try {
         isDone &= label(master, pods);
-      } catch (IOException e) { // A name that is no label's value must not hold up the others.
+      } catch (IOException e) { // One invalid master name must not block the others.
         failure = new IOException("master " + master.name() + ": " + e.getMessage(), e);
       }
     }
@@ -77,7 +77,7 @@ final class Pods {
           "if the supervisors have lost their files, remove the annotation " + EPOCH);
       return true;
     }
-    // Off the former master first: for a moment no pod is better than two.
+    // Unlabel the former master first: briefly having no master is safer than having two.
     for (JsonNode pod : labelled) {
       if (!isAt(pod, master.host()) && !patch(pod, null, master.epoch())) {
         return false;

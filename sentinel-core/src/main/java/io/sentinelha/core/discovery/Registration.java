@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refreshes a lease by a thread of its own, which alone touches the fields that change, and says
- * when that stops working and when it works again.
+ * Refreshes an etcd lease periodically, and logs when that fails or recovers. Only its own thread
+ * touches the mutable fields.
  */
 final class Registration {
 
   private static final Logger log = LoggerFactory.getLogger("discovery");
 
-  /** How soon what has failed is tried again, if it is not due before. */
+  /** The retry delay after a failure, unless the refresh period is shorter. */
   private static final Duration RETRY = Duration.ofSeconds(5);
 
   private static final Duration FAREWELL = Duration.ofSeconds(3);
@@ -32,9 +32,6 @@ final class Registration {
   private @Nullable Future<?> next;
   private boolean isFailing;
 
-  /**
-   * @param period between two refreshes
-   */
   Registration(EtcdLease lease, Duration period) {
     this.lease = lease;
     this.period = period;
@@ -49,7 +46,7 @@ final class Registration {
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  /** Tries for the first time and waits for that; goes on in the background in any case. */
+  /** Waits for the first refresh; later ones continue in the background even if it fails. */
   void begin() throws IOException {
     await(
         () -> {
@@ -58,7 +55,7 @@ final class Registration {
           }
           return null;
         },
-        Duration.ofDays(1)); // Each request has its own end.
+        Duration.ofDays(1)); // Each request has its own timeout.
   }
 
   private void refresh() throws IOException {
@@ -87,7 +84,7 @@ final class Registration {
     }
   }
 
-  /** Ends it, and waits a little for that: this node may be about to stop. */
+  /** Revokes the lease, waiting only briefly because this node may be shutting down. */
   void end() {
     try {
       await(
@@ -111,7 +108,7 @@ final class Registration {
   void close() {
     if (!thread.isShutdown()) {
       end();
-      thread.shutdown(); // What it is at may still work.
+      thread.shutdown(); // A revocation in progress may still complete.
     }
   }
 

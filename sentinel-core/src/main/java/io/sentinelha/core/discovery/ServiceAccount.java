@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The files that Kubernetes gives a pod to talk to its API server. */
+/** Reads the service account files that Kubernetes mounts into a pod. */
 final class ServiceAccount {
 
   private static final Pattern TOKEN = Pattern.compile("[!-~]+");
 
   private ServiceAccount() {}
 
-  /** Read again each time: it is replaced every hour or so. */
+  /** Read on each use, because Kubernetes rotates the token. */
   static String token(Path account) throws IOException {
     Path file = account.resolve("token");
     String token = Trust.text(file, "token").strip();

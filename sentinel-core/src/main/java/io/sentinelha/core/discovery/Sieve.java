@@ -8,20 +8,19 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Takes the names out of an answer that anybody may have written. */
+/** Extracts valid node names from an untrusted discovery result. */
 final class Sieve {
 
-  /** More than any cluster has; the rest is left out. */
+  /** More than any cluster has; further names are ignored. */
   static final int MOST_NAMES = 1_000;
 
   private final Once odd = new Once();
 
   /**
-   * The names in an answer, sorted and each once. Entries without a name are left out.
+   * Returns the names, sorted and distinct, skipping invalid entries.
    *
-   * @param naming makes an entry's name, or throws an {@link IllegalArgumentException} that says
-   *     why it has none
-   * @throws IOException when there are entries, and none has a name: that is no empty answer
+   * @param naming throws {@link IllegalArgumentException} for an invalid entry
+   * @throws IOException if there are entries but none is valid, which differs from an empty result
    */
   <T> List<NodeName> names(Collection<T> entries, Function<T, NodeName> naming) throws IOException {
     SortedSet<NodeName> names = new TreeSet<>();

@@ -14,23 +14,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * Whom a client believes, and what it shows of itself: PEM files, the key in PKCS#8.
+ * The TLS configuration of an HTTP client, as PEM files with the key in PKCS#8.
  *
- * @param authority the certificate that signed the servers'; the system's when empty
- * @param certificate shown to the servers, with {@code key}
- * @param anybody whether any certificate will do
+ * @param authority the CA certificate; the system's trust store if empty
+ * @param certificate the client certificate, with {@code key}
+ * @param anybody whether to accept any server certificate
  */
 record Trust(
     Optional<Path> authority, Optional<Path> certificate, Optional<Path> key, boolean anybody) {
 
-  /** What the files contain. */
   record Contents(String authority, String certificate, String key) {}
 
-  /**
-   * Reads the files.
-   *
-   * @throws IOException naming the one that cannot be read
-   */
   Contents read() throws IOException {
     return new Contents(
         anybody ? "" : text(authority, "authority"),
@@ -42,7 +36,7 @@ record Trust(
     return file.isEmpty() ? "" : text(file.get(), kind);
   }
 
-  /** A file that is needed to talk to a server. */
+  /** Reads a file; the exception names its kind and path. */
   static String text(Path file, String kind) throws IOException {
     try {
       return Files.readString(file);

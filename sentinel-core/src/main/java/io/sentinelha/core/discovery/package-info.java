@@ -1,10 +1,8 @@
 /**
- * Finds the names of other supervisors of a cluster, wherever the operator said that they are: in a
- * list, a multicast group, DNS, etcd or Kubernetes. What comes of a name is decided elsewhere, and
- * nobody is removed because a name is no longer found.
+ * Discovers other supervisors from a static list, multicast, DNS, etcd or Kubernetes, and labels
+ * the master's pod. Discovery only returns names; it never causes a member to be removed.
  *
- * <p>Used by {@code runtime}. All that is heard here may be written by anybody: answers are
- * bounded, and names that are none are left out.
+ * <p>All results are untrusted: their size is limited, and invalid names are skipped.
  */
 @NullMarked
 package io.sentinelha.core.discovery;

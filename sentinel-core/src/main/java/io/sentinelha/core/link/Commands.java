@@ -17,13 +17,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes commands to one Lettuce connection, one behind the other, under the names that the other
- * end knows them by. They go straight to the connection's writer: Lettuce's own notion of a
- * transaction would get in the way of one whose commands are renamed.
+ * Sends commands in order on one Lettuce connection, applying rename-command. It writes directly to
+ * the connection, because Lettuce's transaction handling fails with renamed commands.
  */
 final class Commands {
 
-  /** A reply: what it was, or the error that it was. */
+  /** A reply value or an error. */
   record Answer<T>(Optional<T> value, Optional<String> error) {}
 
   private static final StringCodec CODEC = StringCodec.UTF8;
@@ -32,9 +31,6 @@ final class Commands {
   private final Map<String, String> renamed;
   private final Objections objections;
 
-  /**
-   * @param objections told of every error that is an answer
-   */
   Commands(Outbox outbox, Map<String, String> renamed, Objections objections) {
     this.outbox = outbox;
     this.renamed = renamed;
@@ -51,17 +47,17 @@ final class Commands {
     write(new NestedMultiOutput<>(CODEC), then, name, arguments);
   }
 
-  /** The end of a transaction: the reply lists those of its commands, errors among them. */
+  /** Sends EXEC; the reply lists the result or error of each queued command. */
   void transaction(Consumer<Answer<List<Object>>> then, String name) {
     write(new Transaction(CODEC), then, name);
   }
 
-  /** A command whose reply does not matter. */
+  /** Sends a command and ignores its reply. */
   void forget(String name, String... arguments) {
     list(answer -> {}, name, arguments);
   }
 
-  /** A command that the supervisor can do without: a refusal is an empty reply, and not logged. */
+  /** Sends an optional command; an error gives an empty result and is not logged. */
   void query(List<String> words, Consumer<Optional<List<String>>> then) {
     AsyncCommand<String, String, List<String>> command =
         command(new TextList(), words.get(0), words.stream().skip(1).toArray(String[]::new));
@@ -69,7 +65,7 @@ final class Commands {
     outbox.add(command);
   }
 
-  /** Listens to a channel; what is heard goes to the listeners of the connection. */
+  /** Messages go to the connection's pub/sub listeners. */
   void subscribe(String channel) {
     write(new PubSubOutput<>(CODEC), answer -> {}, "SUBSCRIBE", channel);
   }
@@ -94,13 +90,13 @@ final class Commands {
     return new AsyncCommand<>(new Command<>(keyword, output, args));
   }
 
-  /** Passes on what the other end said; a connection that broke is reported in another way. */
+  /** Delivers a value or an error reply; connection failures are reported elsewhere. */
   private <T> void deliver(
       String name, @Nullable T value, @Nullable Throwable failure, Consumer<Answer<T>> then) {
     if (failure == null) {
       then.accept(new Answer<>(Optional.ofNullable(value), Optional.empty()));
     } else if (failure instanceof RedisCommandExecutionException) {
-      // Redis repeats the arguments of a command that it does not know, a password included.
+      // Redis echoes the arguments of an unknown command, which may include a password.
       String error = String.valueOf(failure.getMessage()).split(", with args beginning", 2)[0];
       objections.answered(name, error);
       then.accept(new Answer<>(Optional.empty(), Optional.of(error)));

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One attempt to connect and, if it succeeds, the connection until it ends. */
+/** One connection to a data node or peer, from the connection attempt until it closes. */
 final class Conversation {
 
   private static final Logger log = LoggerFactory.getLogger(Conversation.class);
@@ -40,13 +40,12 @@ final class Conversation {
     ENDED
   }
 
-  /** Whoever keeps the conversations. */
+  /** Keeps track of the connections. */
   interface Owner {
 
-    /** This one is over. */
     void ended(Conversation which);
 
-    /** Closes a connection that is not used any more; to be called once for each. */
+    /** Closes an unused connection; must be called once for each. */
     void discard(StatefulConnection<String, String> open);
   }
 
@@ -82,12 +81,10 @@ final class Conversation {
     this.host = order.address().host();
   }
 
-  /** Its host name was looked up. */
   void leadsTo(String address) {
     host = address;
   }
 
-  /** Its host name never led anywhere. */
   void leadsNowhere() {
     endAttempt(Event.Cause.UNRESOLVED);
   }
@@ -101,10 +98,10 @@ final class Conversation {
   }
 
   /**
-   * Gives up connecting after a while; the system's own time-out is far too patient. What has been
-   * reached but not dealt with here is given more time.
+   * Times out the connection attempt, much sooner than the operating system would. If TCP is
+   * already connected, the delay is local, so the attempt gets more time.
    *
-   * @param sounder calls back when all that can be done about connections has been done
+   * @param sounder calls back once all pending network I/O has been processed
    */
   void expireAfter(Timer timer, int millis, Consumer<Runnable> sounder) {
     Runnable end = () -> endAttempt(Event.Cause.UNREACHABLE);
@@ -119,7 +116,6 @@ final class Conversation {
     timer.newTimeout(t -> sounder.accept(look), millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Hears what the other end says, from the first byte on. */
   LastWords lastWords() {
     return lastWords;
   }
@@ -129,8 +125,7 @@ final class Conversation {
   }
 
   /**
-   * Why there is no connection, unless the other end said something: then its process lives, and
-   * that it hung up proves nothing.
+   * If the other end sent any data, its process is alive, so the close must not count as a crash.
    */
   private Event.Cause causeOr(Event.Cause otherwise) {
     return lastWords.spoke() ? Event.Cause.OTHER : otherwise;
@@ -151,7 +146,7 @@ final class Conversation {
   void connected(StatefulConnection<String, String> open) {
     connection = open;
     if (!stage.compareAndSet(Stage.CONNECTING, Stage.CONNECTED)) {
-      owner.discard(open); // Too late, or not wanted any more.
+      owner.discard(open); // The attempt has timed out or was cancelled.
       return;
     }
     open.addListener(new EndListener());
@@ -217,7 +212,7 @@ final class Conversation {
     }
   }
 
-  /** Sends a query; false if there is no connection. */
+  /** Sends a query; false if not connected. */
   boolean query(List<String> words, Consumer<Optional<List<String>>> then) {
     Commands to = commands;
     if (to == null || stage.get() != Stage.CONNECTED) {
@@ -227,13 +222,13 @@ final class Conversation {
     return true;
   }
 
-  /** Ends the conversation by order: nobody is told. */
+  /** Closes the connection at the engine's request, without reporting an event. */
   void close() {
     Stage before = stage.getAndSet(Stage.ENDED);
     owner.ended(this);
     StatefulConnection<String, String> open = connection;
     if (before == Stage.CONNECTED
-        && open != null) { // One that is still being made ends when it is.
+        && open != null) { // A pending connection is closed when it completes.
       owner.discard(open);
     }
   }

@@ -17,8 +17,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client whose connections lack the blocking and the reactive API, which links never use. Lettuce
- * would generate proxies with a thousand methods for them: a fifth of the start, and megabytes.
+ * A Lettuce client whose connections omit the unused blocking and reactive APIs. Generating their
+ * proxies would take a fifth of the startup time and megabytes of memory.
  */
 final class DispatchOnlyClient extends RedisClient {
 

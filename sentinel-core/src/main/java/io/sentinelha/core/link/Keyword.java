@@ -3,7 +3,7 @@ package io.sentinelha.core.link;
 import io.lettuce.core.protocol.ProtocolKeyword;
 import java.nio.charset.StandardCharsets;
 
-/** A command by the name that one server knows it by. */
+/** An arbitrary command name for Lettuce, which allows renamed commands. */
 record Keyword(String text) implements ProtocolKeyword {
 
   @Override

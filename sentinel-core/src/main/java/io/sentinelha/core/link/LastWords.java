@@ -9,15 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executor;
 
 /**
- * Listens in on a connection until the other end has given a useful answer. Whoever says anything
- * lives, and what it says before it hangs up is its reason: that there is no room for one more
- * client, that it speaks another protocol. Lettuce drops words that answer no command.
+ * Captures the error that a server sends before closing a new connection, such as "max number of
+ * clients reached" or a TLS failure. Lettuce drops data that answers no command, but any data
+ * proves that the server is alive. The handler removes itself after the first successful reply.
  */
 final class LastWords extends ChannelInboundHandlerAdapter {
 
   private static final int LONGEST = 200;
 
-  /** What an answer in RESP2 begins with. */
+  /** The first bytes of RESP2 replies. */
   private static final String ANSWERS = "+-:$*";
 
   private boolean speaksOurProtocol;
@@ -27,7 +27,7 @@ final class LastWords extends ChannelInboundHandlerAdapter {
   private volatile boolean spoke;
   private volatile String objection = "";
 
-  /** Whether the other end took the connection: what is missing then is missing here. */
+  /** Whether the TCP connection is established, so that any remaining delay is local. */
   boolean isConnected() {
     return connected;
   }
@@ -39,17 +39,17 @@ final class LastWords extends ChannelInboundHandlerAdapter {
     ctx.fireChannelActive();
   }
 
-  /** What carries the connection, once there is one. */
+  /** The connection's event loop, once connected. */
   Executor thread() {
     return thread;
   }
 
-  /** Whether a single byte came. */
+  /** Whether any data arrived. */
   boolean spoke() {
     return spoke;
   }
 
-  /** The last thing heard, if that was an error or no answer at all; empty otherwise. */
+  /** The last data received, if it was an error or not RESP; otherwise empty. */
   String objection() {
     return objection;
   }
@@ -59,7 +59,7 @@ final class LastWords extends ChannelInboundHandlerAdapter {
     if (event instanceof SslHandshakeCompletionEvent done && !done.isSuccess()) {
       Throwable reason = done.cause();
       if (!(reason instanceof ClosedChannelException)) {
-        spoke = true; // It lives, and does not like our certificate, or we do not like its.
+        spoke = true; // The server is alive, but one side rejected the handshake.
         Throwable root = reason.getCause() == null ? reason : reason.getCause();
         objection =
             "TLS: "
@@ -76,12 +76,12 @@ final class LastWords extends ChannelInboundHandlerAdapter {
     if (message instanceof ByteBuf bytes && bytes.isReadable()) {
       listen(bytes);
       if (!speaksOurProtocol) {
-        bytes.release(); // Lettuce could only tell at length that it cannot read this.
+        bytes.release(); // Lettuce would only log a long decoding error.
         var unused = ctx.close();
         return;
       }
       if (objection.isEmpty()) {
-        ctx.pipeline().remove(this); // It serves: there is nothing more to find out.
+        ctx.pipeline().remove(this);
       }
     }
     ctx.fireChannelRead(message);
@@ -106,7 +106,7 @@ final class LastWords extends ChannelInboundHandlerAdapter {
       start--;
     }
     if (goesOn && start == first) {
-      return; // More of a long error.
+      return; // The continuation of a long error.
     }
     boolean isError = start < end && bytes.getByte(start) == '-';
     objection = isError ? text(bytes, start + 1, end) : "";
@@ -116,7 +116,7 @@ final class LastWords extends ChannelInboundHandlerAdapter {
     return b == '\r' || b == '\n';
   }
 
-  /** At most {@value #LONGEST} bytes, as far as they can be shown. */
+  /** At most {@value #LONGEST} bytes, with unprintable ones replaced. */
   private static String text(ByteBuf bytes, int start, int end) {
     int length = Math.min(LONGEST, end - start);
     return bytes

@@ -41,21 +41,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the engine's orders about connections. Orders are given by one thread and never
- * block; outcomes are reported as events, from any thread. Failures are reported, not thrown.
+ * Carries out the engine's connection effects with Lettuce. One thread calls it and never blocks;
+ * results and failures are reported as events, from any thread.
  *
- * <p>One Lettuce client with one set of resources serves all links: no reconnecting, nothing queued
- * while disconnected, RESP2, and nothing is sent that the engine or an operator did not ask for.
+ * <p>One Lettuce client serves all links over RESP2. It does not reconnect, queue while
+ * disconnected, or send commands of its own.
  */
 public final class LettuceLinks implements AutoCloseable {
 
   /**
-   * What the links need to know of the supervisor.
+   * The supervisor's settings for outbound connections.
    *
-   * @param myId names the connections, so that an operator recognises them in CLIENT LIST
-   * @param ownPassword logs in to peers when no other credentials are configured for them
-   * @param sourceAddress local address of all connections; empty to let the system choose
-   * @param addresses where host names led last
+   * @param myId is part of the connection names that CLIENT LIST shows
+   * @param ownPassword used for peers that have no configured credentials
+   * @param sourceAddress the local address of all connections; empty to let the system choose
+   * @param addresses the last known address of each host name
    * @param tls the context for each new connection; empty without TLS
    */
   public record Settings(
@@ -71,8 +71,8 @@ public final class LettuceLinks implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LettuceLinks.class);
 
   /**
-   * None: the engine bounds what is unanswered, by the number of primaries that share a link. What
-   * Lettuce refuses beyond a bound of its own would never be answered.
+   * Unlimited, because a command that Lettuce rejects would never be answered. The engine limits
+   * pending commands by the number of masters that share a link.
    */
   private static final int MAX_QUEUED = Integer.MAX_VALUE;
 
@@ -92,7 +92,7 @@ public final class LettuceLinks implements AutoCloseable {
       new ConcurrentHashMap<>();
   private final Conversation.Owner owner = new Keeper();
 
-  /** The sink receives all outcomes, and must return at once. */
+  /** The sink receives all events and must not block. */
   public LettuceLinks(Settings settings, Consumer<Event> sink) {
     this.settings = settings;
     this.sink = sink;
@@ -127,8 +127,8 @@ public final class LettuceLinks implements AutoCloseable {
   }
 
   /**
-   * Call once before the first order. Connects to a socket of our own: the first connection loads a
-   * thousand classes, which on a busy machine takes longer than a primary may be silent.
+   * Connects to a local socket; call it once before use. The first connection loads a thousand
+   * classes, which on a busy machine can take longer than down-after-milliseconds.
    */
   public void warmUp() {
     InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -140,13 +140,13 @@ public final class LettuceLinks implements AutoCloseable {
           .toCompletableFuture()
           .get(CONNECT_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The start is being given up.
+      Thread.currentThread().interrupt();
     } catch (IOException | ExecutionException | TimeoutException e) {
       log.atDebug().setCause(e).log("no warm-up, the first connections may come late");
     }
   }
 
-  /** What nodes and peers answer instead of serving, by address. */
+  /** The current error of each node or peer that refuses this supervisor. */
   public Map<Endpoint, String> refusals() {
     return objections.standing();
   }
@@ -208,7 +208,7 @@ public final class LettuceLinks implements AutoCloseable {
             });
   }
 
-  /** Lettuce throws at once when it is shutting down; here every failure is an outcome. */
+  /** Turns the exception that Lettuce throws during shutdown into a failed future. */
   private CompletionStage<? extends StatefulConnection<String, String>> connectOrFail(
       Effect.Open order, String host) {
     try {
@@ -236,9 +236,8 @@ public final class LettuceLinks implements AutoCloseable {
   }
 
   /**
-   * Peers without a password of their own are logged in to with the one that we ask for. That is
-   * the default user's: a user that is configured for peers has no part in it, as in Redis
-   * Sentinel.
+   * As in Redis Sentinel, peers without a configured password get this supervisor's requirepass.
+   * That belongs to the default user, so sentinel-user is ignored.
    */
   private Credentials credentials(Effect.Open order) {
     boolean borrowed =
@@ -282,14 +281,14 @@ public final class LettuceLinks implements AutoCloseable {
     lookups.tell(order.name());
   }
 
-  /** Finds out where a host name leads, if anywhere; answers on any thread. */
+  /** Resolves a host name, and calls back on any thread. */
   public void lookUp(String name, Consumer<Optional<String>> then) {
     lookups.find(name).thenAccept(then);
   }
 
   /**
-   * Calls back when everything that was ordered so far has been sent, and everything that had been
-   * received by then has been reported.
+   * An I/O barrier: calls back once all earlier commands have been sent and all replies received by
+   * then have been reported.
    */
   public void sound(Runnable back) {
     List<EventLoop> loops = List.copyOf(wiring.loops());
@@ -321,7 +320,7 @@ public final class LettuceLinks implements AutoCloseable {
         .handle((done, failure) -> true)
         .completeOnTimeout(false, LONGEST_CLOSE_MILLIS, TimeUnit.MILLISECONDS)
         .join();
-    // Not the client: it would close every connection once more, and warn of each.
+    // Shutting down the client would close every connection again, with a warning for each.
     resources.shutdown(0, 500, TimeUnit.MILLISECONDS).awaitUninterruptibly(1, TimeUnit.SECONDS);
   }
 
@@ -339,7 +338,7 @@ public final class LettuceLinks implements AutoCloseable {
     }
   }
 
-  /** How an {@link Event.ChannelClosed} names the reason of a failure. */
+  /** Classifies a connection failure for {@link Event.ChannelClosed}. */
   static Event.Cause cause(Throwable failure) {
     for (Throwable t = failure; t != null; t = t.getCause()) {
       String text = String.valueOf(t.getMessage());

@@ -21,28 +21,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up host names as every program of the machine does, by its hosts file and its DNS, on
- * threads that nobody else waits for. Where a name led last is used as long as no answer comes: a
- * slow or broken DNS keeps no connection from being made.
+ * Resolves host names with the system resolver on background threads. If DNS is slow or down, it
+ * falls back on the last known address, so that connections can still be made.
  */
 final class Lookups implements AutoCloseable {
 
-  /** What finds the addresses of a name. */
   interface Resolver {
     List<String> find(String name) throws UnknownHostException;
   }
 
   private static final Logger log = LoggerFactory.getLogger(Lookups.class);
 
-  /** Enough for a group behind a DNS that does not answer, few enough for a thousand names. */
+  /** Enough for one group while DNS hangs, without starting a thread for each name. */
   private static final int MOST_THREADS = 8;
 
-  /** Connections that break again and again are no reason to ask more often. */
+  /** How long an answer is cached, so that reconnect loops do not flood DNS. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long PATIENCE_MILLIS = 250;
 
-  /** Beyond so many, those that lead nowhere are forgotten: others can make names up. */
+  /** Above this count unresolved names are evicted, because peers can send arbitrary names. */
   private static final int MOST_NAMES = 10_000;
 
   private final Resolver resolver;
@@ -50,7 +48,6 @@ final class Lookups implements AutoCloseable {
   private final ExecutorService threads;
   private final Map<String, Name> names = new HashMap<>();
 
-  /** What is known of one name. */
   private static final class Name {
     private Optional<String> address = Optional.empty();
     private CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
@@ -61,9 +58,8 @@ final class Lookups implements AutoCloseable {
   }
 
   /**
-   * Begins with what is remembered.
-   *
-   * @param news told of every answer; of no address if DNS works and does not know the name
+   * @param remembered the last known address of each name
+   * @param news receives every result; empty if DNS works but does not know the name
    */
   Lookups(
       Resolver resolver,
@@ -83,14 +79,13 @@ final class Lookups implements AutoCloseable {
     remembered.forEach((name, address) -> name(name).address = Optional.of(address));
   }
 
-  /** The machine's own resolver. */
   static List<String> bySystem(String name) throws UnknownHostException {
     return Arrays.stream(InetAddress.getAllByName(name)).map(Lookups::plain).toList();
   }
 
-  /** The one spelling of an address that all others are compared with, without its interface. */
+  /** The canonical form of an IP address, without its interface. */
   static String plain(InetAddress address) {
-    String text = address.getHostAddress(); // Of IPv6 all groups, and perhaps %eth0.
+    String text = address.getHostAddress(); // IPv6 is uncompressed, and may end in %eth0.
     int zone = text.indexOf('%');
     String digits = zone < 0 ? text : text.substring(0, zone);
     return IpLiteral.canonical(digits).orElse(digits);
@@ -103,7 +98,7 @@ final class Lookups implements AutoCloseable {
     return names.computeIfAbsent(text, t -> new Name());
   }
 
-  /** The address of a host; empty when its name leads nowhere. Soon, if it ever led anywhere. */
+  /** Resolves a host; empty if that fails. With a known address it waits at most 250 ms. */
   CompletionStage<Optional<String>> find(String host) {
     if (!HostName.isName(host)) {
       return CompletableFuture.completedFuture(Optional.of(host));
@@ -126,7 +121,7 @@ final class Lookups implements AutoCloseable {
         : answer.copy().completeOnTimeout(remembered, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Looks a name up for the sake of the news, which come even if the last answer is fresh. */
+  /** Resolves a name and reports the result to the listener, even if it is cached. */
   void tell(String host) {
     find(host).thenAccept(address -> report(host, address));
   }
@@ -143,7 +138,7 @@ final class Lookups implements AutoCloseable {
     try {
       threads.execute(() -> answer(host, name));
     } catch (RejectedExecutionException e) {
-      name.answer.complete(name.address); // All connections are being closed.
+      name.answer.complete(name.address); // Shutting down.
     }
   }
 
@@ -152,7 +147,7 @@ final class Lookups implements AutoCloseable {
     String reason = "no address";
     try {
       found = resolver.find(host);
-    } catch (UnknownHostException | RuntimeException e) { // Whoever waits must hear of any end.
+    } catch (UnknownHostException | RuntimeException e) { // The future must always complete.
       reason = String.valueOf(e.getMessage());
     }
     CompletableFuture<Optional<String>> waiting;
@@ -160,7 +155,7 @@ final class Lookups implements AutoCloseable {
     boolean isFirstFailure;
     synchronized (names) {
       if (!found.isEmpty() && !name.address.filter(found::contains).isPresent()) {
-        name.address = Optional.of(found.get(0)); // One that still holds is kept.
+        name.address = Optional.of(found.get(0)); // Otherwise the current address is kept.
       }
       isFirstFailure = found.isEmpty() && !name.hasFailed;
       name.hasFailed = found.isEmpty();
@@ -184,7 +179,7 @@ final class Lookups implements AutoCloseable {
     waiting.complete(address);
   }
 
-  /** Whether a name that was not found has been given up: another of its domain is found. */
+  /** Whether an unresolved name was really deleted: another name in its domain still resolves. */
   private boolean isGone(String host) {
     Optional<String> neighbour;
     synchronized (names) {
@@ -198,7 +193,7 @@ final class Lookups implements AutoCloseable {
     try {
       return neighbour.isPresent() && !resolver.find(neighbour.get()).isEmpty();
     } catch (UnknownHostException | RuntimeException e) {
-      return false; // It is DNS that fails.
+      return false; // DNS itself is failing.
     }
   }
 

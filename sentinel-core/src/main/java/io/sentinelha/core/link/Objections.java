@@ -14,39 +14,39 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what a node or a peer objects to on one connection: a wrong password, a missing right, one
- * client too many. It would otherwise be indistinguishable from a dead one.
+ * Logs the errors with which a node or peer refuses this supervisor, such as a wrong password, a
+ * missing permission or maxclients. Without them, the node would simply appear to be down.
  */
 final class Objections {
 
   private static final Logger log = LoggerFactory.getLogger(Objections.class);
   private static final String LOGIN = "AUTH";
 
-  /** Only the bundled server has it, and the others do without. */
+  /** Only the bundled server has this command, so its absence is no error. */
   private static final String OURS = "REPLICATION";
 
-  /** A login, a right or a name is missing. Other errors are answers, or pass with the moment. */
+  /** Errors that show a configuration problem. Others are normal replies, or transient. */
   private static final Pattern REFUSAL =
       Pattern.compile(
           "(EXECABORT .* )?(NOAUTH|NOPERM) .*|ERR unknown (sub)?command.*",
           Pattern.CASE_INSENSITIVE);
 
-  /** What a node without a password says to one. It lets in everybody all the same. */
+  /** The reply to AUTH of a node without a password, which still serves the client. */
   private static final Pattern NEEDS_NO_PASSWORD =
       Pattern.compile("ERR (AUTH <password> called without any|Client sent AUTH, but no) .*");
 
   /**
-   * What was told already. Each objection is told once per connection and command; where
-   * connections are made again and again because none of them serves, once for all of them.
+   * The errors already logged, by node. Each is logged once per connection and command, and only
+   * once across reconnects while no connection works.
    */
   static final class Memory {
 
-    /** Addresses can be made up by whoever may send hellos. */
+    /** A limit, because hello messages can name arbitrary addresses. */
     private static final int MOST_NODES = 10_000;
 
     private final Map<Endpoint, Told> nodes = new ConcurrentHashMap<>();
 
-    /** A connection begins. What a node says to another password is news. */
+    /** Starts a connection; errors are logged again after a success or a change of credentials. */
     Objections connecting(Effect.Open order, Credentials credentials) {
       Endpoint node = order.address();
       Told told = nodes.get(node);
@@ -57,7 +57,7 @@ final class Objections {
       return new Objections(this, node, credentials);
     }
 
-    /** The last objection of each node, until a new connection to it serves without one. */
+    /** The last error of each node, until a new connection to it works. */
     Map<Endpoint, String> standing() {
       Map<Endpoint, String> all = new HashMap<>();
       nodes.forEach((node, told) -> told.last.ifPresent(words -> all.put(node, words)));
@@ -93,16 +93,16 @@ final class Objections {
     this.credentials = credentials;
   }
 
-  /** The node gave a sign of life. */
+  /** The node gave a valid reply to PING. */
   void served() {
     Told told = memory.nodes.get(node);
     if (told != null) {
       told.served = true;
-      told.last = told.last.filter(words -> words.contains("NOPERM")); // The rest is over.
+      told.last = told.last.filter(words -> words.contains("NOPERM")); // Other errors are resolved.
     }
   }
 
-  /** A command was answered with an error, which may be an objection. */
+  /** Logs an error reply if it shows a configuration problem. */
   void answered(String command, String error) {
     boolean atLogin = command.equals(LOGIN) && !NEEDS_NO_PASSWORD.matcher(error).matches();
     boolean isMissedNowhere = command.equals(OURS) && error.startsWith("ERR unknown command");
@@ -111,9 +111,9 @@ final class Objections {
     }
   }
 
-  /** A command was answered with an error that means that the node does not serve. */
+  /** Logs an error reply that shows that the node does not serve this supervisor. */
   void refused(String command, String error) {
-    // Who is not logged in may do nothing: one objection, not one for each command.
+    // Without a login every command fails, so log that only once.
     boolean isLogin = command.equals(LOGIN) || error.startsWith("NOAUTH ");
     Set<String> told = memory.of(node, credentials).what;
     told.add(error);
@@ -122,7 +122,7 @@ final class Objections {
     }
   }
 
-  /** The node hung up after these words. */
+  /** Logs the error that the node sent before it closed the connection. */
   void hungUp(String words) {
     boolean matters = !words.isEmpty() && !NEEDS_NO_PASSWORD.matcher(words).matches();
     if (matters && memory.of(node, credentials).what.add(words)) {

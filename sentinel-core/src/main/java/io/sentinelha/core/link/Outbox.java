@@ -11,8 +11,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * What is to be written to one connection. Everything that is said in one go leaves in one packet,
- * where Lettuce would make a system call of each command: hundreds of questions may go to one peer.
+ * Batches the commands for one connection into one write. Lettuce would make a system call for
+ * each, and hundreds of requests may go to one peer at once.
  */
 final class Outbox {
 
@@ -22,9 +22,7 @@ final class Outbox {
   private final AtomicBoolean called = new AtomicBoolean();
 
   /**
-   * An outbox.
-   *
-   * @param thread carries the connection
+   * @param thread the connection's event loop
    */
   Outbox(RedisChannelWriter writer, Executor thread) {
     this.writer = writer;
@@ -37,13 +35,13 @@ final class Outbox {
       try {
         thread.execute(this::send);
       } catch (RejectedExecutionException e) {
-        waiting.clear(); // All connections are being closed: nobody waits for an answer.
+        waiting.clear(); // Shutting down; no caller waits for a reply.
       }
     }
   }
 
   private void send() {
-    called.set(false); // What comes from here on calls again.
+    called.set(false); // Commands added from here on schedule another write.
     List<RedisCommand<String, String, ?>> all = new ArrayList<>();
     for (var next = waiting.poll(); next != null; next = waiting.poll()) {
       all.add(next);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Turns requests into commands, and replies into events. */
+/** Translates the engine's requests into Redis commands, and their replies into engine events. */
 final class RequestWriter {
 
   private static final String MIN_REPLICAS = "min-replicas-to-write";
@@ -30,12 +30,9 @@ final class RequestWriter {
   private final Consumer<Event> sink;
   private final Objections objections;
 
-  /** A change of role in a transaction, from when it is sent until it is known not to be spoilt. */
+  /** The last role change sent in a transaction, until EXEC shows that it was not aborted. */
   private volatile Optional<Effect.Send> unsure = Optional.empty();
 
-  /**
-   * @param objections told of answers to PING that are no sign of life
-   */
   RequestWriter(Consumer<Event> sink, Objections objections) {
     this.sink = sink;
     this.objections = objections;
@@ -226,7 +223,7 @@ final class RequestWriter {
           port);
       return;
     }
-    List<Answer<String>> queued = new ArrayList<>(1); // There when the end is answered.
+    List<Answer<String>> queued = new ArrayList<>(1); // Filled before EXEC is answered.
     to.forget("MULTI");
     abortFailover(to, change); // In the transaction, so that no paused write runs before SLAVEOF.
     to.text(queued::add, "SLAVEOF", host, port);
@@ -249,12 +246,12 @@ final class RequestWriter {
     }
   }
 
-  /** Outside of the transaction, which it would spoil on a server that knows no fences. */
+  /** Sent outside the transaction, which it would abort on a server without REPLICATION. */
   private static void tellEpoch(Commands to, Request.ChangeRole change) {
     change.epoch().ifPresent(epoch -> to.forget("REPLICATION", "EPOCH", Long.toString(epoch)));
   }
 
-  /** What belongs to a change of role: it is saved, and clients look for the primary anew. */
+  /** Persists a role change, and disconnects clients so that they look up the master again. */
   private static void settle(Commands to) {
     to.forget("CONFIG", "REWRITE");
     to.forget("CLIENT", "KILL", "TYPE", "normal");
@@ -262,8 +259,8 @@ final class RequestWriter {
   }
 
   /**
-   * Why a role was not changed. What the commands behind the order said is no reason: a server
-   * without a configuration file cannot rewrite it.
+   * The error that prevented a role change, if any. Errors of the commands after SLAVEOF are
+   * ignored: a server without a configuration file cannot rewrite it.
    *
    * @param index of SLAVEOF in the transaction
    */
@@ -308,8 +305,8 @@ final class RequestWriter {
   }
 
   /**
-   * One disabled command spoils the transaction, and the writes that wait would then be taken and
-   * lost. A node that has obeyed answers "OK Already connected".
+   * Repeats SLAVEOF before unpausing. One disabled command aborts the transaction, and the paused
+   * writes would then be accepted and lost. A demoted node replies "OK Already connected".
    */
   private static void repeatDemotion(Commands to, Effect.Send sent) {
     if (sent.request() instanceof Request.ChangeRole change && change.primary().isPresent()) {
@@ -362,7 +359,7 @@ final class RequestWriter {
         words.toArray(String[]::new));
   }
 
-  /** Servers before version 5 know only the old names; the wrong pair is refused without harm. */
+  /** Servers before version 5 know only the old names; they refuse the new ones harmlessly. */
   private static void setGuard(Commands to, Guard guard) {
     String replicas = Integer.toString(guard.minReplicas());
     String lag = Integer.toString(guard.maxLagSeconds());
@@ -386,9 +383,9 @@ final class RequestWriter {
     }
   }
 
-  /** Two questions, since servers before version 7 take one pattern at a time. */
+  /** Sends two CONFIG GETs, because servers before version 7 take only one pattern. */
   private void readGuard(Commands to, Effect.Send order) {
-    List<String> words = new ArrayList<>(); // There when the second question is answered.
+    List<String> words = new ArrayList<>(); // Filled before the second reply is handled.
     to.list(answer -> add(words, answer), "CONFIG", "GET", "sync-re*");
     to.list(
         answer -> {
@@ -420,7 +417,7 @@ final class RequestWriter {
     return new Event.GuardRead(order.link(), order.attempt(), guard);
   }
 
-  /** To a server, no lag window means no guard, whatever the number of replicas. */
+  /** A server ignores min-replicas-to-write if the maximum lag is 0. */
   private static Guard effective(int replicas, int lagSeconds) {
     return lagSeconds > 0 && replicas > 0 ? new Guard(replicas, lagSeconds) : Guard.OFF;
   }

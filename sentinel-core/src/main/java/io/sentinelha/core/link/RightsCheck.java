@@ -3,11 +3,11 @@ package io.sentinelha.core.link;
 import java.util.function.Consumer;
 
 /**
- * Tries commands that only a failover needs, in forms that every server refuses without effect: a
- * right that is missing is named when the supervisor connects, not when it is too late.
+ * Sends the commands that only a failover needs, in invalid forms that have no effect. A missing
+ * ACL permission is thus logged on connecting, not during a failover.
  *
- * <p>MULTI is not tried: whoever may begin a transaction but not end it would hear QUEUED from then
- * on, and take a healthy node for dead.
+ * <p>MULTI is not tested: a user that may run MULTI but not EXEC would get QUEUED for every later
+ * command, and a healthy node would be marked as down.
  */
 final class RightsCheck {
 
@@ -21,7 +21,7 @@ final class RightsCheck {
     to.forget("EXEC");
   }
 
-  /** Tells if a master would refuse to become a replica: it would take the writes that wait. */
+  /** Reports if a master would refuse SLAVEOF, and so accept the paused writes afterwards. */
   static void demotion(Commands to, Consumer<String> refused) {
     to.text(
         answer ->

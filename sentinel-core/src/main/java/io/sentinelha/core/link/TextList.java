@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A reply as a flat list of strings that may be passwords: no byte is lost, and none is logged. */
+/**
+ * Decodes a reply as a flat list of strings. They may be passwords, so every byte is kept and
+ * {@link #toString} hides them.
+ */
 final class TextList extends CommandOutput<String, String, List<String>> {
 
   TextList() {

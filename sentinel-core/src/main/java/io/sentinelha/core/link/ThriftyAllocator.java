@@ -5,9 +5,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 
 /**
- * Gives connections small buffers that grow. Each Lettuce connection asks for 64 KiB to read into
- * and keeps it for life, where a supervisor's replies are a few kilobytes at most and mostly seven
- * bytes; with two connections to each of thousands of nodes that is the bulk of all memory.
+ * Allocates small buffers that grow on demand. Lettuce keeps a 64 KiB read buffer per connection,
+ * although replies are at most a few kilobytes. With thousands of nodes, those buffers would take
+ * most of the memory.
  */
 final class ThriftyAllocator extends AbstractByteBufAllocator {
   private static final int FIRST_CAPACITY = 512;
@@ -34,7 +34,7 @@ final class ThriftyAllocator extends AbstractByteBufAllocator {
     return ioBuffer(initialCapacity, Integer.MAX_VALUE);
   }
 
-  /** Filled by one read of the socket, whose size the channel has estimated: given as asked for. */
+  /** Socket read buffers keep the size that the channel estimated. */
   @Override
   public ByteBuf ioBuffer(int initialCapacity, int maxCapacity) {
     return delegate.ioBuffer(initialCapacity, maxCapacity);

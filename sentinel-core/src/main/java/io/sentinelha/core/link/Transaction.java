@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The replies of a transaction's commands. One that is an error does not make the whole an error,
- * as it would with Lettuce's own lists.
+ * Decodes the reply to EXEC. Unlike Lettuce's list outputs, it keeps the error of one command as an
+ * element instead of failing the whole reply.
  */
 final class Transaction extends CommandOutput<String, String, List<Object>> {
 
-  /** A command of the transaction that was refused. */
+  /** The error reply of one command. */
   record Refusal(String text) {}
 
   private boolean isList;

@@ -8,29 +8,24 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Lets connections be made a few at a time. A supervisor that opens thousands at once would need
- * seconds for the last of them, and hear nobody else meanwhile. An attempt that waits for the other
- * end, and not for this one, keeps nobody back.
+ * Limits the number of concurrent connection attempts. Opening thousands at once would keep the I/O
+ * thread from reading replies for seconds. An attempt that only waits for the remote end gives up
+ * its slot.
  */
 final class Turnstile {
 
   private static final int MOST_AT_ONCE = 64;
   private static final long TURN_MILLIS = 50;
 
-  /** An attempt to connect. */
   interface Attempt {
 
-    /** Whether anybody still wants it when its turn comes. */
+    /** Whether the connection is still needed. */
     boolean isWanted();
 
-    /** Whether the other end has done its part, so that the rest is work to be done here. */
+    /** Whether TCP is connected, so that the remaining work is local. */
     boolean isConnected();
 
-    /**
-     * Its turn has come.
-     *
-     * @param leave to be called when it has come to an end, or more often
-     */
+    /** Starts connecting; {@code leave} frees the slot and may be called more than once. */
     void begin(Runnable leave);
   }
 
@@ -40,7 +35,7 @@ final class Turnstile {
   private int inside;
 
   /**
-   * @param sounder calls back when all that can be done about connections has been done
+   * @param sounder calls back once all pending network I/O has been processed
    */
   Turnstile(Timer timer, Consumer<Runnable> sounder) {
     this.timer = timer;

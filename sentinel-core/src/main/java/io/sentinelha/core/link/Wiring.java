@@ -14,12 +14,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** How Lettuce's connections are set up, beyond what Lettuce has options for. */
+/** Configures Lettuce's Netty channels: TLS, source address, buffers and early error capture. */
 final class Wiring implements NettyCustomizer {
 
   private static final AttributeKey<LastWords> LISTENER = AttributeKey.valueOf("last-words");
 
-  /** Lettuce begins a connection on the thread that asks for it, before it returns. */
+  /** Works because Lettuce sets up a connection on the calling thread, before it returns. */
   private static final ThreadLocal<LastWords> NEXT = new ThreadLocal<>();
 
   private final Optional<String> sourceAddress;
@@ -31,7 +31,7 @@ final class Wiring implements NettyCustomizer {
     this.tls = tls;
   }
 
-  /** Makes a connection that is listened in on from its first byte. */
+  /** Connects with the listener installed before the first byte. */
   <T> T listening(LastWords listener, Supplier<T> connect) {
     NEXT.set(listener);
     try {
@@ -43,16 +43,16 @@ final class Wiring implements NettyCustomizer {
 
   @Override
   public void afterBootstrapInitialized(Bootstrap bootstrap) {
-    if (tls.isEmpty()) { // TLS tries again for ever when a buffer is not as large as it asked for.
+    if (tls.isEmpty()) { // TLS retries forever if a buffer is smaller than requested.
       bootstrap.option(ChannelOption.ALLOCATOR, new ThriftyAllocator(ByteBufAllocator.DEFAULT));
     }
-    // Who hangs up while something is being sent to him may have said why: that is read first.
+    // After a failed write, keep reading: the server may have sent an error before closing.
     bootstrap.option(ChannelOption.AUTO_CLOSE, false);
-    bootstrap.attr(LISTENER, NEXT.get()); // None is no attribute.
+    bootstrap.attr(LISTENER, NEXT.get()); // Null sets no attribute.
     sourceAddress.ifPresent(host -> bootstrap.localAddress(new InetSocketAddress(host, 0)));
   }
 
-  /** The threads that carry connections. */
+  /** The event loops that have connections. */
   Set<EventLoop> loops() {
     return loops;
   }

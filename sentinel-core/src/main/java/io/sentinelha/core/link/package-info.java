@@ -1,10 +1,9 @@
 /**
- * Connections to data nodes and peers, by Lettuce. Opens, closes and sends what the engine orders
- * and reports what came of it; decides nothing: no reconnecting, no resending, no time-outs of its
- * own beyond that of a connection attempt.
+ * Connections to data nodes and peers, using Lettuce. This package opens, closes and sends as the
+ * engine requests, and reports the results as events. It never reconnects or resends, and its only
+ * timeout is for connecting.
  *
- * <p>Knows the engine's effects and events, and Lettuce, which nobody else in this module does.
- * Must not know what an answer means for the group. Used by {@code runtime}.
+ * <p>No other package of this module may use Lettuce. Used by {@code runtime}.
  */
 @NullMarked
 package io.sentinelha.core.link;

@@ -8,9 +8,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * What a supervisor must not forget about its cluster, in a file of its own beside the
- * configuration. Unlike what can be learnt anew, this is never guessed: a damaged file ends the
- * start.
+ * Reads and writes the JSON file that holds a supervisor's membership state. That state cannot be
+ * rediscovered, so a damaged file prevents the start.
  */
 public final class ClusterFile {
 
@@ -23,12 +22,7 @@ public final class ClusterFile {
     this.file = file;
   }
 
-  /**
-   * Reads the file.
-   *
-   * @return empty when there is none
-   * @throws IOException saying what is wrong with it, and what to do
-   */
+  /** Empty if the file does not exist; fails if it is damaged. */
   Optional<Saved> read() throws IOException {
     Optional<byte[]> content = file.read();
     if (content.isEmpty()) {
@@ -54,7 +48,7 @@ public final class ClusterFile {
     }
   }
 
-  /** Replaces the file; when this returns, a crash cannot take it back. */
+  /** Replaces the file atomically and durably. */
   void write(Saved state) throws IOException {
     ObjectNode root = Json.MAPPER.createObjectNode();
     root.put("format", FORMAT);

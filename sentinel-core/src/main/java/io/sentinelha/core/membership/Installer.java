@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Has the engine watch the masters that the members have agreed on. */
+/** Applies the roster's shared settings to the engine, so that it monitors the agreed masters. */
 final class Installer {
 
   private final Membership.Host host;
@@ -23,7 +23,7 @@ final class Installer {
     this.applied = SharedPrimaries.of(state.primaries());
   }
 
-  /** What the engine was last told. */
+  /** The shared settings last applied to the engine. */
   SortedMap<String, String> applied() {
     return applied;
   }

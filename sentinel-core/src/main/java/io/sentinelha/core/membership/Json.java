@@ -28,8 +28,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How the values of {@code quorum.roster} are written, on the disk and to others. What a later
- * release adds is skipped by an earlier one.
+ * The JSON mapping of {@code quorum.roster} values, for the cluster file and the bus. Keys are the
+ * names of record components; unknown keys from later releases are ignored.
  */
 final class Json {
 
@@ -76,7 +76,7 @@ final class Json {
 
   private abstract static class AsNumber {
     @JsonCreator
-    @SuppressWarnings("UnusedVariable") // It stands for the constructor of the value itself.
+    @SuppressWarnings("UnusedVariable") // Mirrors the constructor of Epoch.
     AsNumber(long value) {}
 
     @JsonValue
@@ -94,7 +94,7 @@ final class Json {
     public abstract String toString();
   }
 
-  /** An empty one is {@code null}. */
+  /** Writes an empty Optional as {@code null}. */
   @SuppressWarnings("rawtypes")
   private static final class WriteOptional extends JsonSerializer<Optional> {
     @Override

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Saves on a thread of its own; of several states that wait, the last one is enough. */
+/** Writes the cluster file on its own thread, skipping states that a newer one has superseded. */
 final class Keeper implements AutoCloseable {
 
   private static final long RETRY_MILLIS = 1_000;
@@ -21,8 +21,8 @@ final class Keeper implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param outcome told the version that is on disk, or why saving fails, after which it is tried
-   *     again; with an empty text when it worked
+   * @param outcome receives the version and an error message, which is empty on success; a failed
+   *     write is retried
    */
   Keeper(ClusterFile file, BiConsumer<Long, String> outcome) {
     this.file = file;
@@ -55,7 +55,7 @@ final class Keeper implements AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The process ends.
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -66,7 +66,7 @@ final class Keeper implements AutoCloseable {
     return waiting.getAndSet(null);
   }
 
-  /** Saves what waits and ends; gives up after half a second. */
+  /** Writes the pending state and stops; waits at most half a second. */
   @Override
   public void close() {
     synchronized (this) {
@@ -76,7 +76,7 @@ final class Keeper implements AutoCloseable {
     try {
       thread.join(LAST_SAVE_MILLIS);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The thread ends with the process.
+      Thread.currentThread().interrupt();
     }
   }
 }

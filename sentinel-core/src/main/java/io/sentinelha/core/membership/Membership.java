@@ -41,39 +41,39 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * A supervisor's part in its cluster. Lives on the engine's thread, so that a vote and a change of
- * the voters are never half known: what is accepted here is true for the engine's next step.
+ * Runs a supervisor's {@link ClusterNode} and connects it to the bus, the cluster file, discovery
+ * and the engine. It runs on the engine thread, so a change of the voters applies to the engine's
+ * very next step and never races with a vote.
  */
 public final class Membership implements AutoCloseable {
 
   private static final long BEAT_MILLIS = 1_000;
   private static final int TICKS_PER_LOOK = 10;
 
-  /** The supervisor around it. */
+  /** What membership needs from its supervisor. */
   public interface Host {
 
-    /** Does something on the engine's thread, soon. */
+    /** Queues a task for the engine thread. */
     void soon(Runnable task);
 
-    /** Lets the engine take a step. On its thread only. */
+    /** Passes an event to the engine at once. Engine thread only. */
     void feed(Event event);
 
-    /** The engine's present epoch. On its thread only. */
+    /** The engine's current epoch. Engine thread only. */
     Epoch epoch();
 
-    /** What the engine watches now. */
     Collection<PrimaryView> primaries();
 
-    /** Where clients and peers are told that this supervisor is. */
+    /** The address that this supervisor announces to clients and peers. */
     Endpoint address();
 
-    /** Another member has said where it serves clients and peers. On the engine's thread only. */
+    /** Reports the address that another member announces. Engine thread only. */
     void met(String id, Endpoint address);
 
     void announce(Notice notice);
   }
 
-  /** The end of a command: why it was refused, if it was, and words for a person. */
+  /** The result of a command: an error code and message, or neither on success. */
   public record Outcome(Optional<Refusal> refusal, String words) {}
 
   private record Held(long version, Output output) {}
@@ -101,8 +101,8 @@ public final class Membership implements AutoCloseable {
   private volatile ClusterStatus status;
 
   /**
-   * @param state what the engine begins with
-   * @throws IOException if the file of the members is damaged
+   * @param state the engine's initial state
+   * @throws IOException if the cluster file is damaged
    */
   public Membership(
       ClusterSettings settings,
@@ -145,7 +145,7 @@ public final class Membership implements AutoCloseable {
         s.autocleanMinMembers());
   }
 
-  /** Others know this node by its name: it cannot have another one from one day to the next. */
+  /** The other members know this node by its name, so it must not change across restarts. */
   private static void requireSameName(Saved before, Member self) throws IOException {
     Roster roster = before.ledger().roster();
     Optional<Member> known = roster.member(self.id()).filter(m -> !m.name().equals(self.name()));
@@ -159,11 +159,7 @@ public final class Membership implements AutoCloseable {
     }
   }
 
-  /**
-   * Listens for other members and looks for them.
-   *
-   * @throws IOException if the port is taken
-   */
+  /** Starts the bus and discovery; fails if the bus port is in use. */
   public void open() throws IOException {
     bus.open();
     keeper.start();
@@ -175,7 +171,7 @@ public final class Membership implements AutoCloseable {
     seeker.start();
   }
 
-  /** To be called ten times a second; from any thread. */
+  /** Must be called every 100 ms, from any thread. */
   public void tick() {
     act(
         cluster -> {
@@ -187,7 +183,7 @@ public final class Membership implements AutoCloseable {
         });
   }
 
-  /** The ids of supervisors that are seen and vote without any list. */
+  /** The ids of the live peers that vote without a roster, such as Redis Sentinels. */
   private Set<String> plainVoters() {
     return host.primaries().stream()
         .flatMap(primary -> primary.peers().stream())
@@ -200,7 +196,9 @@ public final class Membership implements AutoCloseable {
     return settings;
   }
 
-  /** Follows other rules from now on: only these may differ from those before. */
+  /**
+   * Changes the settings at run time; only the node's policy and the minimum of voters take effect.
+   */
   public void change(UnaryOperator<ClusterSettings> change) {
     act(
         cluster -> {
@@ -209,7 +207,7 @@ public final class Membership implements AutoCloseable {
         });
   }
 
-  /** The cluster as this node saw it a moment ago. */
+  /** The most recent status snapshot. */
   public ClusterStatus status() {
     return status;
   }
@@ -222,7 +220,7 @@ public final class Membership implements AutoCloseable {
         });
   }
 
-  /** What was decided counts at once in here, and outside as soon as it is on the disk. */
+  /** Applies decisions locally at once, and holds outgoing effects until the state is on disk. */
   private void settle() {
     Saved now = node.saved();
     if (!now.equals(saved)) {
@@ -300,7 +298,7 @@ public final class Membership implements AutoCloseable {
     Consumer<Outcome> done =
         outcome -> {
           if (outcome.refusal().equals(Optional.of(Refusal.NODE_DOWN))) {
-            bus.forget(target); // So that the reason is told again when this is tried again.
+            bus.forget(target); // So that a retry reports the error again.
           }
           then.accept(outcome);
         };
@@ -333,7 +331,7 @@ public final class Membership implements AutoCloseable {
     then.accept(new Outcome(Optional.empty(), ""));
   }
 
-  /** Has all members watch one master more. */
+  /** Makes all members monitor another master. */
   public void monitor(Event.Monitor order, Consumer<Outcome> then) {
     share(SharedPrimaries.monitor(order), then);
   }

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Letters between members as messages of the bus, and which nodes the bus is to keep calling. */
+/** Encodes and decodes membership messages for the bus, and disconnects idle nodes. */
 final class Post {
 
-  /** Members are written to every second, and nodes that are looked for nearly as often. */
+  /** Far longer than the intervals of heartbeats and discovery probes. */
   static final long IDLE_MILLIS = 60_000;
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
@@ -43,7 +43,7 @@ final class Post {
     }
   }
 
-  /** Stops calling nodes that nobody writes to any more, such as a member that was removed. */
+  /** Disconnects nodes that are no longer sent anything, such as removed members. */
   void dropIdle(long now) {
     for (NodeName node : Map.copyOf(lastWritten).keySet()) {
       if (now - lastWritten.getOrDefault(node, now) >= IDLE_MILLIS) {
@@ -61,7 +61,7 @@ final class Post {
     }
   }
 
-  /** Empty unless the message is a letter of the node that sent it. Any thread may call it. */
+  /** Empty if the message is malformed or names another sender. Thread-safe. */
   static Optional<Letter> read(NodeName from, byte[] message) {
     try {
       return Optional.of(Json.MAPPER.readValue(message, Letter.class))

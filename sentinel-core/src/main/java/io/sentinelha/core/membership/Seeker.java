@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks for others again and again, on a thread of its own; tells only what is new about it. */
+/** Runs discovery periodically on its own thread, and logs when it fails or recovers. */
 final class Seeker implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
@@ -38,7 +38,7 @@ final class Seeker implements AutoCloseable {
         Thread.sleep(pause.toMillis());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Told to end.
+      Thread.currentThread().interrupt();
     }
   }
 

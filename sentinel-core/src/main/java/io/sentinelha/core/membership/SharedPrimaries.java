@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The masters that a cluster watches, as its members agree on them. The key of a master is its
- * name, that of one of its options the name, a line feed and the option; where a master is at
- * present is not agreed on but told, as everywhere.
+ * Converts between monitored masters and the roster's shared settings. A master's key is its name;
+ * an option's key is the name, a line feed and the option. The address is only the initial one:
+ * after a failover, hello messages spread the new address.
  */
 final class SharedPrimaries {
 
@@ -27,7 +27,6 @@ final class SharedPrimaries {
 
   private SharedPrimaries() {}
 
-  /** What would be agreed on of these. */
   static SortedMap<String, String> of(List<DurableState.Primary> primaries) {
     SortedMap<String, String> texts = new TreeMap<>();
     for (DurableState.Primary primary : primaries) {
@@ -88,7 +87,7 @@ final class SharedPrimaries {
     }
   }
 
-  /** What the members are to agree on so that they watch one more. */
+  /** The change of the shared settings for SENTINEL MONITOR. */
   static SortedMap<String, Optional<String>> monitor(Event.Monitor order) {
     SortedMap<String, Optional<String>> change = new TreeMap<>();
     change.put(order.name(), Optional.of(order.address().host() + " " + order.address().port()));
@@ -96,7 +95,7 @@ final class SharedPrimaries {
     return change;
   }
 
-  /** So that they stop watching one. */
+  /** The change for SENTINEL REMOVE. */
   static SortedMap<String, Optional<String>> remove(String name, Map<String, String> shared) {
     SortedMap<String, Optional<String>> change = new TreeMap<>();
     shared.keySet().stream()
@@ -105,7 +104,7 @@ final class SharedPrimaries {
     return change;
   }
 
-  /** So that they change options of one, which stand there as SENTINEL SET has them. */
+  /** The change for SENTINEL SET. */
   static SortedMap<String, Optional<String>> set(Event.Set order) {
     SortedMap<String, Optional<String>> change = new TreeMap<>();
     List<String> words = order.options();
@@ -122,8 +121,8 @@ final class SharedPrimaries {
   }
 
   /**
-   * Those of the own masters that another list has at the same address, with none of their options
-   * missing. They need not be watched anew, and so keep their replicas and scripts.
+   * The local masters that the other settings have at the same address, with none of their options
+   * missing. They need not be re-added, so they keep their known replicas and their scripts.
    */
   static SortedMap<String, String> alike(Map<String, String> own, Map<String, String> other) {
     Set<String> differing =
@@ -141,9 +140,8 @@ final class SharedPrimaries {
   }
 
   /**
-   * The list with a master where this supervisor has it, if the list names one that a failover has
-   * made its replica: the address in the list may be of long ago, and the only one that others
-   * know.
+   * Replaces a master's shared address with its current one, if a failover has made the shared one
+   * a replica. The shared address may be old, and the only one that other members know.
    */
   static SortedMap<String, String> moved(
       SortedMap<String, String> shared, String name, Endpoint now, List<Endpoint> replicas) {
@@ -156,7 +154,7 @@ final class SharedPrimaries {
     return moved;
   }
 
-  /** What the engine must be told so that it watches what was agreed instead of what was before. */
+  /** The engine events that turn one version of the shared settings into another. */
   static List<Event> orders(Map<String, String> before, Map<String, String> after) {
     List<Event> orders = new ArrayList<>();
     for (String key : before.keySet()) {
@@ -180,7 +178,7 @@ final class SharedPrimaries {
     return orders;
   }
 
-  /** What gives a master that is watched anew its scripts back: they are this machine's. */
+  /** The events that restore the scripts of a re-added master; scripts are local settings. */
   static List<Event> scripts(String name, PrimarySettings own) {
     return Stream.concat(
             own.notificationScript().map(path -> List.of("notification-script", path)).stream(),

@@ -1,6 +1,6 @@
 /**
- * A supervisor's part in its cluster: carries the decisions of {@link
- * io.sentinelha.quorum.roster.ClusterNode} between the disk, the other members and the engine.
+ * Runs the membership state machine, {@link io.sentinelha.quorum.roster.ClusterNode}, and connects
+ * it to the disk, the other members and the engine.
  */
 @NullMarked
 package io.sentinelha.core.membership;

@@ -1,6 +1,6 @@
 package io.sentinelha.core.recorder;
 
-/** Bytes that no recorder of this build can have written. */
+/** Thrown when the bytes of a recording cannot be decoded. */
 final class BadRecording extends RuntimeException {
 
   private static final long serialVersionUID = 1L;

@@ -3,8 +3,8 @@ package io.sentinelha.core.recorder;
 import java.util.random.RandomGenerator;
 
 /**
- * The engine's chance, drawn anew at the beginning of each segment, so that a segment needs to say
- * no more than one number about it.
+ * The random generator of a recorded engine. It is reseeded for each segment, so one seed in the
+ * header reproduces all of the segment's random numbers.
  *
  * @see "Steele, Lea, Flood: Fast Splittable Pseudorandom Number Generators (SplitMix64)"
  */

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Fingerprints of effects and of engines: equal ones have equal fingerprints, whatever order their
- * maps have and whichever objects they share. Passwords do not count.
+ * Hashes effects and engine states, so that a replay can be compared with the recording. The hash
+ * is independent of map order and object identity, and sees passwords only in redacted form.
  */
 final class EffectHash {
 
-  /** Canonical bytes. A primary's state, which every save repeats, is hashed once. */
+  /** A canonical encoding. A master's state, which every save repeats, is hashed only once. */
   private static final class Canonical extends Output {
 
     private record Hashed(DurableState.Primary primary, int hash) {}
@@ -36,7 +36,7 @@ final class EffectHash {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // An equal one would do, but comparing costs as much.
+    @SuppressWarnings("ReferenceEquality") // Comparing for equality would cost as much as hashing.
     void shared(Object value, Runnable write) {
       DurableState.Primary primary = (DurableState.Primary) value;
       Hashed known = hashes.get(primary.name());

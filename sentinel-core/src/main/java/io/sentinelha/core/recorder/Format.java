@@ -3,7 +3,7 @@ package io.sentinelha.core.recorder;
 import java.util.List;
 
 /**
- * How a segment is laid out.
+ * The binary layout of a segment, which is one file of a recording.
  *
  * <pre>
  * segment  = "SHFR" version record...        the first records are HEADER, SCHEMA and CHECKPOINT

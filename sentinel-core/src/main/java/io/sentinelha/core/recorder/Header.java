@@ -3,18 +3,17 @@ package io.sentinelha.core.recorder;
 import java.time.Instant;
 
 /**
- * What stands at the beginning of a segment.
+ * The first record of a segment.
  *
- * @param life one run of the recording process, by a random number
- * @param index of this segment within that life, from 0
- * @param ordinal how many events the engine had taken in that life before this segment
- * @param dropped how many of them, right before this segment, were not recorded
- * @param version of the software that recorded
- * @param fingerprint in format 3 the {@link EngineChecksum}; before, a checksum of the types of
- *     events
- * @param wallMillis the time of day, in milliseconds since 1970, at ...
- * @param monotonicMillis ... this moment of the engine's clock
- * @param seed of the engine's chance
+ * @param life a random id for one run of the process
+ * @param index of this segment within that run, from 0
+ * @param ordinal how many events the engine had handled in that run before this segment
+ * @param dropped how many events directly before this segment were not recorded
+ * @param version of the software that recorded it
+ * @param fingerprint in format 3 the {@link EngineChecksum}; before, a checksum of the event types
+ * @param wallMillis the start of the segment, in milliseconds since 1970
+ * @param monotonicMillis the same instant on the engine's clock
+ * @param seed of the engine's random generator
  */
 record Header(
     long life,
@@ -27,7 +26,7 @@ record Header(
     long monotonicMillis,
     long seed) {
 
-  /** Whether this segment was begun right after another one. */
+  /** Whether this segment directly follows the other. */
   boolean follows(Header other) {
     return life == other.life && index == other.index + 1;
   }

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads what {@link Output} wrote. What cannot be read is a {@link BadRecording}. */
+/**
+ * Decodes the primitive values that {@link Output} wrote; throws {@link BadRecording} on errors.
+ */
 final class Input {
 
   private final References references = new References();
@@ -18,7 +20,7 @@ final class Input {
     return references;
   }
 
-  /** Reads these bytes next; what is known stays so. */
+  /** Reads from these bytes next, keeping the tables of strings and shared objects. */
   void open(byte[] source, int from, int to) {
     bytes = source;
     at = from;
@@ -67,7 +69,7 @@ final class Input {
     return (value >>> 1) ^ -(value & 1);
   }
 
-  /** How many of something follow, each at least one byte. */
+  /** Reads an element count, and checks it against the remaining bytes. */
   int length() {
     long length = count();
     if (length < 0 || length > remaining()) {
@@ -76,7 +78,7 @@ final class Input {
     return (int) length;
   }
 
-  /** A number that must be below a bound. */
+  /** Reads a number, and checks that it is below the bound. */
   int index(int bound) {
     long value = count();
     if (value < 0 || value >= bound) {

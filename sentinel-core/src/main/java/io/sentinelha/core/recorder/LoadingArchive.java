@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** Gives back what {@link SavingArchive} noted. */
+/** Reads the engine state that {@link SavingArchive} wrote into a checkpoint. */
 final class LoadingArchive implements Archive {
 
   private final Shapes shapes;

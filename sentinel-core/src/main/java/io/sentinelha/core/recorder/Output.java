@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * Bytes in the making. Small numbers are short; a text that came before in the same segment is a
- * number, so that a hello which is heard again and again costs two bytes.
+ * Encodes the primitive values of a recording into a byte buffer. Numbers are varints, and a string
+ * that occurred earlier in the segment is written as its index, so a repeated hello message takes
+ * two bytes.
  */
 class Output {
 
-  /** Shorter texts are not worth a number; longer ones are unlikely to come again. */
+  /** Shorter strings are not worth an index; longer ones are unlikely to repeat. */
   static final int SHORTEST_KNOWN = 4;
 
   static final int LONGEST_KNOWN = 512;
@@ -40,13 +41,13 @@ class Output {
     return references;
   }
 
-  /** Empties the tables of texts and shared objects, so that what follows can be read alone. */
+  /** Clears the tables of strings and shared objects, so that what follows can be read alone. */
   void forget() {
     known.clear();
     shared.clear();
   }
 
-  /** Begins a record; what is known stays so. */
+  /** Starts a new record, keeping those tables. */
   void clear() {
     size = 0;
     if (bytes.length > LARGEST_IDLE) {
@@ -73,7 +74,7 @@ class Output {
     return (int) crc.getValue();
   }
 
-  /** Takes away what was written from there on, and returns its checksum. */
+  /** Removes the bytes from this position on, and returns their checksum. */
   final int cut(int from) {
     int checksum = checksum(from);
     size = from;
@@ -87,14 +88,14 @@ class Output {
     bytes[size++] = (byte) value;
   }
 
-  /** Four bytes, the lowest first. */
+  /** Four bytes, little-endian. */
   void fixed(int value) {
     for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
       octet(value >>> shift);
     }
   }
 
-  /** Seven bits a byte, the lowest first. */
+  /** An unsigned varint. */
   void count(long value) {
     long rest = value;
     while ((rest & ~0x7fL) != 0) {
@@ -104,12 +105,12 @@ class Output {
     octet((int) rest);
   }
 
-  /** Any number; those near zero are short. */
+  /** A signed (zigzag) varint. */
   void number(long value) {
     count((value << 1) ^ (value >> 63));
   }
 
-  /** A text, or the number of one that is known. */
+  /** A string, or its index if it was written before. */
   void text(String text) {
     Integer number = known.get(text);
     if (number != null) {
@@ -127,10 +128,7 @@ class Output {
     return text.length() >= SHORTEST_KNOWN && text.length() <= LONGEST_KNOWN && known < MOST_KNOWN;
   }
 
-  /**
-   * Each char by itself, as UTF-8 writes one: unlike with real UTF-8, every text comes back as it
-   * was, half a surrogate pair included.
-   */
+  /** Encodes each char separately, as in CESU-8, so that unpaired surrogates survive. */
   final void literal(String text) {
     count(text.length());
     for (int i = 0; i < text.length(); i++) {
@@ -148,7 +146,7 @@ class Output {
     }
   }
 
-  /** An object that many others contain: written once, by number from then on. */
+  /** Writes an object once, and its index from then on. */
   void shared(Object value, Runnable write) {
     Integer number = shared.get(value);
     if (number != null) {
@@ -160,26 +158,25 @@ class Output {
     shared.put(value, shared.size());
   }
 
-  /** Whether maps must be written in the order of their keys, whatever their own order is. */
+  /** Whether maps must be written in key order. */
   boolean isSorting() {
     return false;
   }
 
-  /** Appends another's bytes as they are. */
   final void append(Output other) {
     for (int i = 0; i < other.size; i++) {
       octet(other.bytes[i]);
     }
   }
 
-  /** Writes a record around what another wrote: its length, the bytes, their checksum. */
+  /** Writes a record: the body's length, the body and its checksum. */
   void frame(Output body) {
     count(body.size);
     append(body);
     fixed(body.checksum());
   }
 
-  /** Something that is archived elsewhere, by its name. */
+  /** Writes the id of an object that is stored elsewhere in the checkpoint. */
   final void reference(Class<?> type, Object value) {
     number(references.name(type, value));
   }

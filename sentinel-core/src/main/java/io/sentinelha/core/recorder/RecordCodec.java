@@ -7,7 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 
-/** A record: its components in order. What the redaction takes out is never written. */
+/** Encodes a Java record as its components in order, after redaction. */
 final class RecordCodec {
 
   private final Class<?> type;
@@ -28,7 +28,7 @@ final class RecordCodec {
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException("every record has a canonical constructor", e);
     }
-    // The engine keeps some of its records to itself.
+    // Some of the engine's records are not public.
     constructor.setAccessible(true);
     Arrays.stream(accessors).forEach(accessor -> accessor.setAccessible(true));
   }

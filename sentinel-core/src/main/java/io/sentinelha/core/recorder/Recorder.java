@@ -15,31 +15,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records what an engine is given. Stands between the engine and the thread that owns it; nothing
- * that goes wrong here reaches either of them.
+ * Records every event that the engine handles, for later replay. It wraps the engine's steps, and
+ * its own failures never affect the engine.
  *
- * <p>A segment begins with the engine's whole state, so each can be replayed by itself when older
- * ones are gone. What the disk cannot take in time is not recorded: the segment ends, and when
- * there is room again the next one begins and says how many events are missing.
+ * <p>Each segment starts with the engine's full state, so it can be replayed after older ones are
+ * deleted. If the disk is too slow, events are dropped: the segment ends, and the next one states
+ * how many are missing.
  */
 public final class Recorder implements AutoCloseable {
 
-  /** Told how it goes, by two threads. Returns at once; never throws. */
+  /** Receives statistics from two threads. Must not block or throw. */
   public interface Observer {
 
     Observer NONE = new Observer() {};
 
     default void onWritten(long bytes) {}
 
-    /** Events happened that are not in the recording. */
     default void onDropped(long events) {}
   }
 
   /**
-   * Where, and how much.
+   * The location and size limit of a recording.
    *
-   * @param folder made if missing; of one supervisor alone
-   * @param maxMegabytes all segments together; at least 1
+   * @param folder created if missing; each supervisor needs its own
+   * @param maxMegabytes for all segments together; at least 1
    */
   public record Settings(Path folder, int maxMegabytes) {
 
@@ -68,10 +67,10 @@ public final class Recorder implements AutoCloseable {
   private static final int KEY_BYTES = 16;
   private static final long MOST_WAITING = 8L << 20;
 
-  /** Of a segment, what the last record may take. */
+  /** One record may take 1/16 of a segment. */
   private static final int LAST_RECORD_SHARE = 16;
 
-  /** Of a segment, what the engine's state may take. */
+  /** The checkpoint may take half of a segment. */
   private static final int CHECKPOINT_SHARE = 2;
 
   private final Settings settings;
@@ -83,7 +82,7 @@ public final class Recorder implements AutoCloseable {
   private final Spool spool = new Spool(MOST_WAITING);
   private final SegmentWriter writer;
 
-  // Of the engine's thread alone.
+  // Used only by the engine thread.
   private final Shapes shapes = new Shapes();
   private final int fingerprint = EngineChecksum.VALUE;
   private final Shape events = shapes.of(Event.class);
@@ -97,10 +96,10 @@ public final class Recorder implements AutoCloseable {
   private long ordinal;
   private long last;
 
-  // Read by whoever closes.
+  // Also read by the thread that closes the recorder.
   private final AtomicLong segments = new AtomicLong();
 
-  /** Events since the last one that is in the recording. */
+  /** The events dropped since the last recorded one. */
   private final AtomicLong dropped = new AtomicLong();
 
   private Recorder(Settings settings, String version, Observer observer, SegmentFolder folder) {
@@ -118,10 +117,10 @@ public final class Recorder implements AutoCloseable {
   }
 
   /**
-   * Takes the folder; writes to it from the first event on.
+   * Locks the directory; writing starts with the first event.
    *
    * @param version of this software
-   * @throws IOException saying what is wrong with the folder and what to do
+   * @throws IOException if the directory cannot be used
    */
   public static Recorder open(Settings settings, String version, Observer observer)
       throws IOException {
@@ -132,12 +131,12 @@ public final class Recorder implements AutoCloseable {
     return recorder;
   }
 
-  /** The chance with which the recorded engine must be made. */
+  /** The random generator that the recorded engine must use. */
   public RandomGenerator random() {
     return draws;
   }
 
-  /** One step of the engine, recorded. */
+  /** Runs and records one step of the engine. */
   public List<Effect> step(Engine engine, long now, Event event) {
     if (!recording && !broken) {
       begin(engine, now);
@@ -216,7 +215,7 @@ public final class Recorder implements AutoCloseable {
     }
   }
 
-  /** Whether the event is in the recording. */
+  /** Returns whether the event was recorded. */
   private boolean record(int kind, long now, Event event, List<Effect> effects) {
     try {
       body.clear();
@@ -266,7 +265,7 @@ public final class Recorder implements AutoCloseable {
       segmentSize += frame.size();
       recording = segmentSize < settings.segmentBytes() - margin;
     } else if (spool.isClosed()) {
-      broken = true; // The writer has said why.
+      broken = true; // The writer has logged the error.
     } else {
       log.atWarn()
           .addKeyValue("reason", fits ? "the disk is too slow" : "an event is too large")
@@ -275,7 +274,7 @@ public final class Recorder implements AutoCloseable {
     return taken;
   }
 
-  /** An error of the recorder itself is no reason for anything but not to record. */
+  /** A failure of the recorder only stops the recording. */
   private void breakOff(Throwable error) {
     recording = false;
     broken = true;
@@ -283,7 +282,7 @@ public final class Recorder implements AutoCloseable {
     log.atError().setCause(error).log("the recorder has stopped, the supervisor goes on");
   }
 
-  /** Writes what waits, and ends; gives up after half a second. */
+  /** Flushes and stops; waits at most half a second. */
   @Override
   public void close() {
     if (segments.get() > 0) {
@@ -298,7 +297,7 @@ public final class Recorder implements AutoCloseable {
     try {
       writer.awaitEnd();
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The thread ends with the process.
+      Thread.currentThread().interrupt();
     }
   }
 }

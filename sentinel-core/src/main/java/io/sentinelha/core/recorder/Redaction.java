@@ -18,12 +18,11 @@ import java.util.Optional;
 import javax.crypto.Mac;
 
 /**
- * Takes out what must not be recorded, or need not be.
+ * Removes passwords and bulky text from values before they are recorded.
  *
- * <p>A password becomes a mark that is the same for the same password during one life of the
- * process, because the engine asks whether a password changed. The key behind the marks is random
- * and never written, so nobody can try passwords against them. Marks are left alone, so that a
- * replay, which knows nothing else, arrives at the same effects.
+ * <p>A password becomes a keyed hash that is stable within one process run, because the engine
+ * compares passwords. The key is random and never written, so guesses cannot be tested. A replay
+ * leaves these placeholders unchanged, and so produces the same effects.
  */
 final class Redaction {
 
@@ -39,17 +38,17 @@ final class Redaction {
     this.mac = mac;
   }
 
-  /** For a recording: passwords become marks. */
+  /** For recording: replaces passwords. */
   static Redaction with(byte[] key) {
     return new Redaction(Optional.of(Hmac.by(key)));
   }
 
-  /** For a replay: passwords are marks already. */
+  /** For replay: passwords have already been replaced. */
   static Redaction done() {
     return new Redaction(Optional.empty());
   }
 
-  /** The same record, or another in its place. */
+  /** Returns the value itself or a redacted copy. */
   Object apply(Object value) {
     if (value instanceof Credentials c) {
       return new Credentials(c.user(), c.password().map(this::mark));
@@ -65,17 +64,14 @@ final class Redaction {
           c.resolvesNames(),
           c.announcesNames());
     } else if (value instanceof NodeInfo info) {
-      return info.withoutText(); // Thousands of bytes on which no decision depends.
+      return info.withoutText(); // Kilobytes that no decision depends on.
     } else if (value instanceof Reply.Refused) {
-      return new Reply.Refused(""); // May repeat what was typed, a password in the wrong place.
+      return new Reply.Refused(""); // May echo a misplaced password.
     }
     return value;
   }
 
-  /**
-   * Options of SENTINEL SET. From the first one that is refused on, any word may be a password in
-   * the wrong place.
-   */
+  /** Redacts SENTINEL SET. From the first invalid option on, any argument may be a password. */
   private List<String> options(List<String> words) {
     List<String> shown = new ArrayList<>(words);
     int at = 0;
@@ -93,7 +89,7 @@ final class Redaction {
     return shown;
   }
 
-  /** An empty password takes one away and is shown. */
+  /** An empty password, which removes the setting, stays visible. */
   private String mark(String password) {
     if (password.isEmpty() || mac.isEmpty()) {
       return password;
@@ -106,7 +102,7 @@ final class Redaction {
 
   private String newMark(String password) {
     byte[] digest = mac.orElseThrow().doFinal(ByteText.toBytes(password));
-    // What the engine refuses, it must refuse in a replay too.
+    // A password that the engine rejects must be rejected in a replay too.
     boolean refused =
         TextRule.hasControl(password) || TextRule.isLonger(password, TextRule.LONGEST_VALUE);
     return (refused ? "\u0001" : "") + MARK + HexFormat.of().formatHex(digest, 0, MARK_BYTES);

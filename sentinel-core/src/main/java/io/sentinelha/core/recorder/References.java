@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** How components that stand for something archived elsewhere are named, and found again. */
+/** Maps the engine's mutable objects to ids and back, so that a checkpoint can refer to them. */
 final class References {
 
   private record Reference<T>(Class<T> type, ToLongFunction<T> name, LongFunction<T> find) {

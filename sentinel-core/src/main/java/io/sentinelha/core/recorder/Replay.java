@@ -19,20 +19,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Runs an engine on a recording once more. Every step must have the effects that it had then; where
- * a segment goes on from another, the engine must have arrived at the state that was recorded.
+ * Runs an engine on a recording, and checks that each step has the recorded effects and that the
+ * state matches each following checkpoint.
  *
- * <p>Only the engine that made a segment can replay it. A segment of another version is listed
- * instead: its inputs are decoded by its {@link Schema}, and nothing is decided again.
+ * <p>Only the engine build that recorded a segment can replay it. Other segments are listed
+ * instead: their inputs are decoded with their {@link Schema}, and no engine runs.
  */
 public final class Replay {
 
-  /** Told what the engine decides, in order. */
+  /** Receives the output of a replay or listing, in order. */
   public interface Listener {
 
     Listener NONE = new Listener() {};
 
-    /** A segment begins. */
     default void onSegment(String name, Instant when, String version) {}
 
     /** The replayed engine announced something. */
@@ -47,7 +46,7 @@ public final class Replay {
     default void onInput(Instant when, String name, JsonNode fields) {}
   }
 
-  /** Of this software; empty if every segment is to be listed. */
+  /** This software's version; empty to list every segment. */
   private final Optional<String> version;
 
   private final Listener listener;
@@ -66,15 +65,15 @@ public final class Replay {
   private long announced;
   private long dropped;
 
-  /** Where the segment before has led to; without an engine if it was listed. */
+  /** The state at the end of a segment; without an engine if it was listed. */
   private record Arrival(Header header, Optional<Engine> engine, long ordinal) {}
 
   private Optional<Arrival> before = Optional.empty();
 
-  /** The last header, of a segment that cannot be replayed too; that it is one was told then. */
+  /** The last header read, even of a segment that has been reported as unreadable. */
   private Optional<Header> seen = Optional.empty();
 
-  /** The segment before, if it has no end mark and may be the last of its life. */
+  /** The previous segment, if it has no END record and may be the last of its process run. */
   private Optional<String> unended = Optional.empty();
 
   private Replay(Optional<String> version, Listener listener) {
@@ -83,11 +82,11 @@ public final class Replay {
   }
 
   /**
-   * Replays a folder.
+   * Replays the recording in a directory.
    *
-   * @param from the segment to begin with, its file's name or its number; empty for the oldest
+   * @param from the file name or number of the first segment; empty for the oldest
    * @param version of this software
-   * @throws IOException if there is nothing to be read, saying why and what to do
+   * @throws IOException if the directory or that segment cannot be found or read
    */
   public static ReplayReport run(
       Path folder, Optional<String> from, String version, Listener listener) throws IOException {
@@ -223,7 +222,7 @@ public final class Replay {
     return true;
   }
 
-  /** Says what is missing between this segment and the one before. */
+  /** Reports any gap between this segment and the previous one. */
   private void continuity(String name, Header header) {
     dropped += header.dropped();
     if (header.dropped() > 0) {
@@ -248,7 +247,7 @@ public final class Replay {
       noteUnended();
       notes.add(name + ": the process was started again");
     }
-    // A life begins with event 0; this one's beginning may be gone or may have no segment to read.
+    // A process run starts with event 0, but its first segments may be deleted or unreadable.
     long missing = header.ordinal() - header.dropped() - (sameLife ? arrival.ordinal : 0);
     boolean told =
         seen.isPresent() && header.follows(seen.get()) && !seen.get().equals(arrival.header);
@@ -313,7 +312,7 @@ public final class Replay {
         continue;
       }
       ordinal++;
-      // After a difference the engine is another one; the next segment begins with the right one.
+      // After a difference, skip to the next segment, whose checkpoint restores the state.
       same = same && handler.test(entry);
     }
     if (reader.tail() != Tail.WHOLE) {
@@ -331,7 +330,7 @@ public final class Replay {
     }
   }
 
-  /** Whether the engine did what it did then. */
+  /** Returns whether the step had the recorded effects. */
   private boolean step(String name, Header header, Engine engine, Entry<Event> entry) {
     Instant when = header.timeAfter(entry.elapsed());
     Event event = entry.input().orElseThrow();

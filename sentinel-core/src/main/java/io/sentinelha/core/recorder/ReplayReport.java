@@ -5,17 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of a replay.
+ * The result of a replay.
  *
- * @param segments read
- * @param listed those among them that were listed, not replayed
- * @param events taken in
- * @param compared steps with effects whose hash was compared
- * @param checkpoints at which the replayed engine was compared with the recorded state
- * @param announced events told
- * @param dropped events that the recorder itself says are missing
- * @param notes what is worth knowing and no failure: a torn end, a gap, a new life
- * @param problems what could not be read: file, offset, what, what to do
+ * @param listed how many of the segments were listed rather than replayed
+ * @param compared steps whose effects were compared
+ * @param checkpoints how often the engine's state was compared with a recorded one
+ * @param announced events published
+ * @param dropped events that the recorder reported as not recorded
+ * @param notes findings that are not errors, such as a truncated end, a gap or a restart
+ * @param problems read errors, each with file, offset and remedy
  */
 public record ReplayReport(
     long segments,
@@ -29,11 +27,7 @@ public record ReplayReport(
     List<String> problems,
     Optional<Difference> difference) {
 
-  /**
-   * The first step at which the replay did something else.
-   *
-   * @param what was expected and done instead
-   */
+  /** The first step at which the replay differed from the recording. */
   public record Difference(String segment, long offset, Instant when, String what) {
     @Override
     public String toString() {

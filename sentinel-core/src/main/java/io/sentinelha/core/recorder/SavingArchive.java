@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** Takes note of an engine's state. */
+/** Writes the engine's state into a checkpoint. */
 final class SavingArchive implements Archive {
 
   private final Shapes shapes;

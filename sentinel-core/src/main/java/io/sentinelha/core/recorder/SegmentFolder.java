@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of one folder, numbered upwards. All of them together are never larger than they may
- * be: before one is begun, the oldest make room for a whole one.
+ * The directory of numbered segment files. Before it starts a segment, it deletes enough of the
+ * oldest ones to stay within the size limit.
  */
 final class SegmentFolder implements AutoCloseable {
 
@@ -49,11 +49,7 @@ final class SegmentFolder implements AutoCloseable {
     this.lockFile = lockFile;
   }
 
-  /**
-   * Makes the folder if it is missing, and takes it for this process alone.
-   *
-   * @throws IOException saying what is wrong with it and what to do
-   */
+  /** Creates the directory if necessary, and locks it. */
   static SegmentFolder open(Path folder, long bound, long segmentBound) throws IOException {
     try {
       create(folder);
@@ -103,7 +99,7 @@ final class SegmentFolder implements AutoCloseable {
       @Nullable FileLock lock = channel.tryLock();
       return lock != null;
     } catch (OverlappingFileLockException e) {
-      return false; // Somebody else in this very process.
+      return false; // Locked by another recorder in this JVM.
     }
   }
 
@@ -120,7 +116,7 @@ final class SegmentFolder implements AutoCloseable {
         .orElseGet(() -> e.getClass().getSimpleName().replace("Exception", ""));
   }
 
-  /** The segments of a folder, the oldest first. */
+  /** The segment files, oldest first. */
   static List<Path> list(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
@@ -134,7 +130,7 @@ final class SegmentFolder implements AutoCloseable {
     return Long.parseLong(file.getFileName().toString().replaceAll("\\D", ""));
   }
 
-  /** Begins a segment. */
+  /** Starts a new segment file. */
   void begin() throws IOException {
     endPresent();
     long total = closed.stream().mapToLong(Segment::size).sum();
@@ -152,7 +148,7 @@ final class SegmentFolder implements AutoCloseable {
             mode(presentFile, "rw-------"));
   }
 
-  /** Appends to the present segment; afterwards a crash of this process cannot take it back. */
+  /** Appends without fsync, so the data survive a crash of the process but not of the machine. */
   void write(byte[] bytes) throws IOException {
     if (present == null) {
       throw new IllegalStateException("no segment was begun");
@@ -163,7 +159,7 @@ final class SegmentFolder implements AutoCloseable {
     }
   }
 
-  /** The file that is being written, or the folder while there is none. */
+  /** The current segment file, or the directory if there is none. */
   Path file() {
     return presentFile;
   }

@@ -11,16 +11,16 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
-/** Reads one segment, record by record, up to its end or to what cannot be read. */
+/** Reads one segment record by record, until its end or the first unreadable record. */
 final class SegmentReader {
 
   /** How the segment ends. */
   enum Tail {
-    /** With whole records; END may or may not be the last. */
+    /** With a complete record, which need not be END. */
     WHOLE,
-    /** With the beginning of a record: the process or the machine ended while it was written. */
+    /** With a partial record, because the process or machine stopped while writing it. */
     TORN,
-    /** With bytes that nobody wrote there. */
+    /** With corrupt data. */
     DAMAGED
   }
 
@@ -61,7 +61,7 @@ final class SegmentReader {
     return new SegmentReader(file, Unreadable.bytes(file));
   }
 
-  /** The header; empty when there is none to be read, see {@link #problem}. */
+  /** The header; empty if it cannot be read, see {@link #problem}. */
   Optional<Header> header() {
     for (int i = 0; i < Format.MAGIC.size(); i++) {
       if (at == bytes.length) {
@@ -152,12 +152,12 @@ final class SegmentReader {
     return tail;
   }
 
-  /** What is wrong at the end, where, and how much it concerns; empty when nothing is. */
+  /** The error that ended reading, with its location; empty if there was none. */
   String problem() {
     return problem;
   }
 
-  /** Decodes the record that was read; a checksum does not protect from another build's bytes. */
+  /** Decodes the current record, which may come from another build despite a valid checksum. */
   private <T> Optional<T> decode(Supplier<T> decoder) {
     try {
       T value = decoder.get();
@@ -178,7 +178,7 @@ final class SegmentReader {
   private Optional<Integer> read(int wanted) {
     Optional<Integer> kind = read();
     if (kind.isEmpty() && tail == Tail.WHOLE) {
-      return torn(); // The process ended while the segment was begun.
+      return torn(); // The process stopped while starting the segment.
     }
     if (kind.isPresent() && kind.get() != wanted) {
       at = bodyAt;
@@ -188,7 +188,7 @@ final class SegmentReader {
     return kind;
   }
 
-  /** Opens the next record and says its kind; empty at the end. */
+  /** Opens the next record and returns its kind; empty at the end. */
   private Optional<Integer> read() {
     if (tail != Tail.WHOLE || at == bytes.length) {
       return Optional.empty();
@@ -228,7 +228,7 @@ final class SegmentReader {
     return Optional.of(in.octet());
   }
 
-  /** After the loss of power, a file may have its length and not its content. */
+  /** After a power loss, a file may have its full length but end in zeros. */
   private boolean onlyZeros(int from) {
     for (int i = from; i < bytes.length; i++) {
       if (bytes[i] != 0) {

@@ -6,7 +6,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread that carries parts from the spool to the disk. */
+/** The thread that writes buffered records to the segment files. */
 final class SegmentWriter {
 
   private static final Logger log = LoggerFactory.getLogger(Recorder.class);
@@ -34,7 +34,7 @@ final class SegmentWriter {
         write(spool.take());
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Nobody does that; the thread ends.
+      Thread.currentThread().interrupt();
     } catch (IOException e) {
       log.atError()
           .addKeyValue("file", folder.file())
@@ -47,7 +47,7 @@ final class SegmentWriter {
     }
   }
 
-  /** One write for all records of a segment. */
+  /** Combines the records of each segment into one write. */
   private void write(List<Spool.Part> parts) throws IOException {
     ByteArrayOutputStream together = new ByteArrayOutputStream();
     for (Spool.Part part : parts) {
@@ -68,7 +68,7 @@ final class SegmentWriter {
     }
   }
 
-  /** Waits until everything is written, but not for long. */
+  /** Waits at most half a second for the remaining writes. */
   void awaitEnd() throws InterruptedException {
     thread.join(LONGEST_END_MILLIS);
   }

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * How values of one type are written and read.
+ * Writes and reads the values of one type in a recording.
  *
  * @param notation the type as a {@link Schema} refers to it
  */

@@ -14,10 +14,9 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The shapes of all types that a recording can contain, derived from the types themselves: a record
- * is its components in order, a sealed interface the index of its record and then that record. A
- * new input of the engine therefore needs no code here, and reading instantiates only classes that
- * the engine's own types name. Each instance belongs to one thread.
+ * Derives the codec of each recordable type by reflection: a record is its components in order, and
+ * a sealed interface is an index followed by that record. A new engine event therefore needs no
+ * code here, and decoding instantiates only classes that the engine's types name. Not thread-safe.
  */
 final class Shapes {
 
@@ -86,7 +85,7 @@ final class Shapes {
     } else if (plain.isSealed()) {
       return union(plain);
     }
-    // An object that is archived elsewhere.
+    // An object that is stored elsewhere in the checkpoint.
     return new Shape("number", (out, v) -> out.reference(plain, v), in -> in.reference(plain));
   }
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What is recorded and not yet written. The engine's thread puts in without waiting for the disk;
- * the writing thread takes out several times a second, or at once when much has come together.
+ * The bounded buffer between the engine thread and the segment writer. The engine never waits for
+ * the disk; the writer drains it every 250 ms, or as soon as it is a quarter full.
  */
 final class Spool {
 
-  /** Bytes that belong behind each other; nobody changes them any more. */
+  /** Consecutive bytes of a segment, which must not be modified. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   record Part(boolean beginsSegment, byte[] bytes) {}
 
@@ -22,18 +22,18 @@ final class Spool {
   private boolean closed;
 
   /**
-   * @param limit how many bytes may wait
+   * @param limit the capacity in bytes
    */
   Spool(long limit) {
     this.limit = limit;
   }
 
-  /** Whether a segment can be begun: at most half of the room is taken. */
+  /** Whether a segment can be started: the buffer is at most half full. */
   synchronized boolean hasRoom() {
     return !closed && size <= limit / 2;
   }
 
-  /** Takes a part, unless there is no room for it or nothing is taken any more. */
+  /** Adds a part; false if the buffer is full or closed. */
   synchronized boolean offer(Part part) {
     boolean fits = size == 0 || size + part.bytes.length <= limit;
     if (closed || !fits) {
@@ -47,7 +47,7 @@ final class Spool {
     return true;
   }
 
-  /** What waits; after a while, if there is nothing, nothing. */
+  /** Waits for up to one period, and returns the buffered parts, if any. */
   synchronized List<Part> take() throws InterruptedException {
     long end = System.nanoTime() + PERIOD_NANOS;
     while (!closed && size <= limit / 4 && end - System.nanoTime() > 0) {
@@ -59,7 +59,6 @@ final class Spool {
     return taken;
   }
 
-  /** Takes nothing more. */
   synchronized void close() {
     closed = true;
     notifyAll();
@@ -69,7 +68,6 @@ final class Spool {
     return closed;
   }
 
-  /** Whether nothing waits and nothing will come. */
   synchronized boolean isDone() {
     return closed && waiting.isEmpty();
   }

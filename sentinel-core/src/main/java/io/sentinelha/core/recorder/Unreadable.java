@@ -12,18 +12,14 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Says why a folder or a segment cannot be read, and what to do about it. */
+/** Lists and reads segment files, with error messages that name the remedy. */
 final class Unreadable {
 
   private static final String NAME_THE_FOLDER = "name the folder given to --record";
 
   private Unreadable() {}
 
-  /**
-   * The segments of a folder, the oldest first.
-   *
-   * @throws IOException if it cannot be read, saying which, why and what to do
-   */
+  /** The segment files, oldest first. */
   static List<Path> list(Path folder) throws IOException {
     try {
       return SegmentFolder.list(folder);
@@ -40,13 +36,13 @@ final class Unreadable {
 
   static byte[] bytes(Path file) throws IOException {
     if (Files.isDirectory(file)) {
-      // The system's words for this differ, and some name no file.
+      // The operating system's message for this varies, and may not name the file.
       throw new FileSystemException(file.toString(), null, "it is a folder, not a segment");
     }
     return Files.readAllBytes(file);
   }
 
-  /** The rest of a sentence that begins with the name. */
+  /** An error message to follow the file name. */
   static String why(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "cannot be read: permission denied; run as the user of the supervisor, or root";

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this supervisor listens at the address that it tells others: that by which it reaches
- * them, unless another is configured. If not, they never agree with it on anything, and nothing
- * else says why.
+ * Warns if this supervisor does not listen at the address that it announces to peers. They could
+ * then never reach it, and no other message would show why. Unless announce-ip is set, the
+ * announced address is the local address of its outbound connections.
  */
 final class AddressCheck {
 
@@ -38,13 +38,13 @@ final class AddressCheck {
 
   private volatile Optional<Finding> finding = Optional.empty();
 
-  /** What is told instead of the own address and port: an empty text or 0 for nothing. */
+  /** The configured announce-ip and announce-port; empty and 0 if unset. */
   private record Announced(String host, int port) {}
 
   private final AtomicReference<Announced> tried = new AtomicReference<>(new Announced("", 0));
 
   /**
-   * @param isAnnounced whether an address is configured to be told instead
+   * @param isAnnounced whether announce-ip is set
    */
   AddressCheck(ServerSettings settings, BooleanSupplier isAnnounced) {
     this.listening =
@@ -57,8 +57,8 @@ final class AddressCheck {
   }
 
   /**
-   * Tries the address that is told instead of the own one, once for each, on a thread of its own.
-   * Only a refusal proves something: a network may not lead back from where it leads to.
+   * Connects once to each configured address, in the background. Only a refused connection counts,
+   * because a network need not route the announced address back to this host.
    */
   void tryAnnounced(DurableState.Identity identity) {
     Announced now = new Announced(identity.announceIp(), identity.announcePort());
@@ -95,11 +95,11 @@ final class AddressCheck {
     return listening.stream().filter(a -> !ALL.contains(a)).findFirst().orElse("127.0.0.1");
   }
 
-  /** Says so when news shows that others are told an address at which nobody listens. */
+  /** Warns if a new connection's local address, which is announced, is not bound. */
   void look(Event event) {
     if (event instanceof Event.ChannelOpened opened) {
       String host = opened.localHost();
-      boolean isNameBound = // Its address is not known here.
+      boolean isNameBound = // The address of a bound host name is unknown here.
           listening.stream().anyMatch(a -> !ALL.contains(a) && IpLiteral.canonical(a).isEmpty());
       boolean reachable =
           isNameBound || listening.contains(host) || listening.stream().anyMatch(ALL::contains);
@@ -124,7 +124,7 @@ final class AddressCheck {
                 "make 'bind', 'sentinel announce-ip' and 'sentinel announce-port' agree"));
   }
 
-  /** What was last found wrong. */
+  /** The last problem found. */
   Optional<Finding> finding() {
     return finding;
   }

@@ -23,7 +23,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Wires a supervisor's part in its cluster to the engine, the disk and the other members. */
+/** Builds a supervisor's {@link Membership} and gives it access to the engine. */
 final class ClusterHost implements Membership.Host {
 
   private final ServerSettings settings;
@@ -33,12 +33,9 @@ final class ClusterHost implements Membership.Host {
   private final Lookup lookup;
   private final Consumer<Notice> announcer;
 
-  /** Finds the address of a host name, and answers on any thread. */
+  /** Resolves a host name, and calls back on any thread. */
   interface Lookup extends BiConsumer<String, Consumer<Optional<String>>> {}
 
-  /**
-   * @param settings with a cluster
-   */
   ClusterHost(
       ServerSettings settings,
       Engine engine,
@@ -53,11 +50,7 @@ final class ClusterHost implements Membership.Host {
     this.announcer = announcer;
   }
 
-  /**
-   * Makes the supervisor's part in its cluster; it is not open yet.
-   *
-   * @throws IOException if the file of the members is damaged
-   */
+  /** Creates the membership without starting it; fails if the cluster file is damaged. */
   Membership membership(ConfigFile file, Optional<TlsFiles> tls, LongSupplier clock)
       throws IOException {
     return new Membership(
@@ -100,9 +93,9 @@ final class ClusterHost implements Membership.Host {
   }
 
   /**
-   * Hellos travel by way of the masters. While one of them is dead, a member that has just come
-   * hears none and is heard by nobody: so it is told of each other member here, says hello to it,
-   * and learns from the answer where the master is now.
+   * Introduces a member to the engine as a peer. Hello messages travel through the masters, so
+   * while a master is down, a new member would find no peers. Once introduced, it exchanges hellos
+   * with them directly and learns the current master.
    */
   @Override
   public void met(String id, Endpoint address) {

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Takes orders about which masters are watched, and how, to all members of the cluster. What the
- * engine would refuse it refuses itself; programs that it runs are a matter of each machine.
+ * Applies SENTINEL MONITOR, REMOVE and SET to all cluster members through the shared settings. It
+ * validates each command first; script options stay local.
  */
 final class ClusterOrders {
 
@@ -35,18 +35,14 @@ final class ClusterOrders {
     this.engine = engine;
   }
 
-  /** Whether an order may be one for all members. */
+  /** Whether this type of command can apply to the whole cluster. */
   static boolean isForAll(Event order) {
     return order instanceof Event.Monitor
         || order instanceof Event.Remove
         || order instanceof Event.Set;
   }
 
-  /**
-   * Has an order agreed on, if it is one for all members.
-   *
-   * @return whether it will be answered from here; otherwise it is for the engine
-   */
+  /** Proposes a command to the cluster; false if the local engine must handle it instead. */
   boolean take(Event order, Consumer<Reply> then) {
     Consumer<Membership.Outcome> done = outcome -> then.accept(reply(outcome));
     if (order instanceof Event.Monitor monitor && refusal(monitor, List.of()).isEmpty()) {
@@ -60,7 +56,7 @@ final class ClusterOrders {
     if (!(order instanceof Event.Set set) || !isWatched(set.name())) {
       return false;
     }
-    // The engine would keep the options before the wrong one, and differ from the others for good.
+    // The engine would apply the options before an invalid one, and diverge from the other members.
     Optional<Reply> refusal = refusal(set, List.of(set.name()));
     refusal.ifPresent(then);
     return refusal.isPresent() || set(set, done);
@@ -90,7 +86,7 @@ final class ClusterOrders {
     return view.get().primaries().containsKey(name);
   }
 
-  /** Tries the order on an engine that does nothing else. */
+  /** Validates the command by running it on a throwaway engine. */
   private Optional<Reply> refusal(Event order, List<String> watched) {
     SupervisorView now = view.get();
     List<DurableState.Primary> primaries = new ArrayList<>();

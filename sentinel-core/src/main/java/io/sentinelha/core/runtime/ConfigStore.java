@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Saves state, and what was changed about the process, into the configuration file. */
+/** Saves the engine's state, and settings changed at run time, to the configuration file. */
 final class ConfigStore implements StateStore {
 
   private final ConfigFile file;
@@ -28,11 +28,7 @@ final class ConfigStore implements StateStore {
     changed.put(directive, List.of(List.of(value)));
   }
 
-  /**
-   * Takes effect with the next save.
-   *
-   * @param users name and rules of each
-   */
+  /** Takes effect with the next save; each user is a name followed by its ACL rules. */
   void setUsers(List<List<String>> users) {
     changed.put("user", users);
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/** Hands orders that came by HTTP to the engine. */
+/** Submits the HTTP API's switchover, failover and pause requests to the engine. */
 record EngineControls(Orders orders) implements Controls {
 
   @Override

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that owns the engine. Everybody else posts events; effects are carried out here, in
- * order. Before anything is told, a view is published for readers, and otherwise ten times a
- * second, or less often where much is watched.
+ * The engine thread: takes the events that other threads post, and carries out the effects in
+ * order. It publishes a view for readers before each announcement or reply, and otherwise every 100
+ * ms, or less often with many masters.
  */
 final class EngineLoop {
 
@@ -30,23 +30,23 @@ final class EngineLoop {
   private static final long LATE_MILLIS = 2_000;
 
   /**
-   * Between two batches news is gathered for a moment, the longer the more is watched: waking up
-   * for each answer, here and in the threads of the connections, costs more than dealing with it.
+   * The batching delay per monitored master. Waking up for each reply, here and in the I/O threads,
+   * costs more than handling it.
    */
   private static final long GATHERING_NANOS_FOR_EACH = 10_000;
 
   private static final long LONGEST_GATHERING_NANOS = 20_000_000;
   private static final long SHORTEST_REST_NANOS = 500_000;
 
-  /** Effects of a long batch do not wait for its end, but for as long as some views take. */
+  /** Within a long batch, effects are held for at most the time that a few views take to build. */
   private static final long SHORTEST_HOLD_NANOS = 1_000_000;
 
   private static final long VIEWS_PER_HOLD = 5;
 
-  /** How often it is found out how far everything has been heard. */
+  /** How often an I/O barrier is sent through the links. */
   private static final long SOUNDING_PERIOD_MILLIS = 90;
 
-  /** How the engine takes a step: by itself, or with somebody looking on. */
+  /** Runs one step of the engine, with or without the recorder. */
   @FunctionalInterface
   interface Stepper {
     List<Effect> step(long now, Event event);
@@ -67,10 +67,10 @@ final class EngineLoop {
   private volatile boolean stopped;
   private volatile long viewedAt;
 
-  /** Whether somebody waits for what the engine does about an event that waits. */
+  /** Whether an urgent event is queued, which ends the batching delay. */
   private volatile boolean isAwaited;
 
-  // Of the engine's thread.
+  // Used only by the engine thread.
   private final List<Effect> held = new ArrayList<>();
   private long viewPeriod = VIEW_PERIOD_MILLIS;
   private long longestHold = SHORTEST_HOLD_NANOS;
@@ -79,7 +79,7 @@ final class EngineLoop {
   private long tookAt = System.nanoTime();
 
   /**
-   * @param sounder takes a way through everything that news comes through, and calls back
+   * @param sounder the I/O barrier: calls back once all pending network I/O has been processed
    */
   EngineLoop(
       Engine engine,
@@ -104,7 +104,7 @@ final class EngineLoop {
     thread.start();
   }
 
-  /** From any thread; returns at once. */
+  /** Thread-safe; never blocks. */
   void post(Event event) {
     events.add(event);
     if (!canWait(event)) {
@@ -113,18 +113,18 @@ final class EngineLoop {
     }
   }
 
-  /** Does something on the engine's thread, between two steps; from any thread. */
+  /** Queues a task to run on the engine thread between two steps. Thread-safe. */
   void execute(Runnable task) {
     tasks.add(task);
     post(new Event.Tick());
   }
 
-  /** Lets the engine take a step at once. For tasks only. */
+  /** Runs a step at once. Only for tasks on the engine thread. */
   void feed(Event event) {
     held.addAll(stepper.step(clock.millis(), event));
   }
 
-  /** What comes all the time and mostly says that nothing happened. */
+  /** Routine events, which may wait for the next batch. */
   private static boolean canWait(Event event) {
     return event instanceof Event.PingAnswered
         || event instanceof Event.HelloHeard
@@ -133,13 +133,12 @@ final class EngineLoop {
         || event instanceof Event.Heard;
   }
 
-  /** The last view published. */
   SupervisorView view() {
     return view;
   }
 
   private void run() {
-    post(new Event.Heard(clock.millis())); // Until now nobody has said anything.
+    post(new Event.Heard(clock.millis())); // No reply can be pending yet.
     try {
       List<Event> batch = new ArrayList<>(BATCH);
       while (!stopped) {
@@ -151,9 +150,9 @@ final class EngineLoop {
         batch.clear();
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // Told to stop.
+      Thread.currentThread().interrupt();
     } catch (RuntimeException | AssertionError e) {
-      // A state that cannot be: going on could break a promise, so this process ends here.
+      // An invariant is broken. Continuing could violate a guarantee, so the process exits.
       log.atError().setCause(e).log("the engine found itself in an impossible state");
       onFatal.accept(e);
     }
@@ -167,7 +166,7 @@ final class EngineLoop {
     events.drainTo(batch, BATCH - 1);
   }
 
-  /** Rests for the remainder of the moment; what comes after a longer silence finds it over. */
+  /** Waits for the rest of the batching delay, counted from the start of the last batch. */
   private void gather() {
     long moment =
         Math.min(LONGEST_GATHERING_NANOS, GATHERING_NANOS_FOR_EACH * view.primaries().size());
@@ -180,8 +179,8 @@ final class EngineLoop {
   }
 
   /**
-   * All that waited together happens at one moment. If time passed between them, a node could be
-   * found silent whose answer waits behind other news on a busy machine.
+   * Gives all events of a batch the same timestamp. Otherwise, on a busy machine, a node could time
+   * out while its reply is still in the queue.
    */
   private void take(List<Event> batch) {
     long now = clock.millis();
@@ -205,15 +204,15 @@ final class EngineLoop {
 
   private void perform() {
     if (held.stream().anyMatch(EngineLoop::isDecision)) {
-      publish(); // What is told must already be readable.
+      publish(); // A client that reacts to the effect must see the new state.
     }
     held.forEach(performer);
     held.clear();
   }
 
   /**
-   * Sends a question after everything that was said so far. When it comes back, all that others had
-   * answered by then has been taken in; as long as it does not, their silence proves nothing.
+   * Sends an I/O barrier. When it returns, the engine has all replies that had arrived by then;
+   * until it does, a node's silence may be caused by local lag.
    */
   private void sound() {
     long now = clock.millis();
@@ -234,7 +233,7 @@ final class EngineLoop {
     long start = System.nanoTime();
     view = engine.view();
     viewedAt = clock.millis();
-    // Where a thousand primaries are watched, making views would be a good part of the work.
+    // With a thousand masters, building views at the full rate would dominate the work.
     long cost = System.nanoTime() - start;
     long rest = TimeUnit.NANOSECONDS.toMillis(VIEW_RESTS * cost);
     viewPeriod = Math.max(VIEW_PERIOD_MILLIS, Math.min(LONGEST_VIEW_PERIOD_MILLIS, rest));
@@ -247,7 +246,7 @@ final class EngineLoop {
     thread.join(500);
   }
 
-  /** Whether the engine runs and has had its turn lately. */
+  /** Whether the thread is running and has recently published a view. */
   boolean isAlive() {
     return thread.isAlive() && clock.millis() - viewedAt < LATE_MILLIS;
   }

@@ -5,7 +5,7 @@ import io.sentinelha.core.history.HistoryFile;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Keeps the history beside the state. */
+/** Stores the failover history in a file next to the supervisor's state. */
 record HistoryStore(OwnFile file) implements HistoryFile {
 
   @Override

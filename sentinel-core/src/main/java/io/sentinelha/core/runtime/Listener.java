@@ -24,12 +24,12 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where clients and peers reach a supervisor: its commands and their sockets. */
+/** Configures and runs the RESP server on which clients and peers reach a supervisor. */
 final class Listener implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
-  // Whatever is said to a supervisor is short; a stranger gets no more room than that.
+  // Requests to a supervisor are short, so untrusted clients get little memory.
   private static final String LONGEST_ARGUMENT = "1mb";
   private static final String LONGEST_REQUEST = "4mb";
 
@@ -40,9 +40,7 @@ final class Listener implements AutoCloseable {
   private final NetServer net;
 
   /**
-   * A listener that does not listen yet.
-   *
-   * @param group of one thread
+   * @param group must have exactly one thread
    */
   Listener(
       SentinelConfig config,
@@ -156,17 +154,17 @@ final class Listener implements AutoCloseable {
     }
   }
 
-  /** Its commands, for those who are on its thread. */
+  /** Must only be used on the server's thread. */
   SentinelServer server() {
     return server;
   }
 
-  /** For an encrypted connection to a node or a peer. */
+  /** The TLS context for connections to nodes and peers. */
   SslContext clientContext() {
     return net.settings().tls().clientContext();
   }
 
-  /** The directives about TLS, as far as connections to others are encrypted. */
+  /** The TLS files, if outbound connections use TLS. */
   Optional<TlsFiles> tls() {
     return settings.tls().onLinks() ? Optional.of(net.settings().tls().files()) : Optional.empty();
   }
@@ -175,7 +173,7 @@ final class Listener implements AutoCloseable {
     return net.settings().tls().context();
   }
 
-  /** Whether anybody may ask for the status; on the server's thread. */
+  /** Whether the status is available without authentication. Server thread only. */
   boolean isOpenToAll() {
     boolean needsCertificate =
         !settings.listen().isTcp()
@@ -194,7 +192,7 @@ final class Listener implements AutoCloseable {
     return net.settings().mostClients();
   }
 
-  /** Listens where the configuration says. */
+  /** Starts listening on the configured addresses. */
   void open() throws IOException {
     if (settings.isNowhere()) {
       throw new IOException(Listen.NOWHERE);
@@ -211,7 +209,7 @@ final class Listener implements AutoCloseable {
     }
   }
 
-  /** Tells subscribers of an event. Any thread may call it. */
+  /** Publishes an event to subscribers. Thread-safe. */
   void publish(String channel, String message) {
     server.publish(channel, message);
   }

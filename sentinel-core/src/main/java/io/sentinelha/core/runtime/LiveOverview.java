@@ -27,12 +27,15 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers from the last published view, on a thread that neither decides nor serves clients. */
+/**
+ * Answers status, what-if and history queries for a running supervisor. Status and forecasts first
+ * refresh stale INFO replies, and are computed on a background thread.
+ */
 final class LiveOverview implements Overview, AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
-  /** A report of this age is as good as a new one. */
+  /** An INFO reply younger than this is not refreshed. */
   private static final long FRESH_MILLIS = 100;
 
   private static final long BALANCER_MILLIS = 1_000;
@@ -40,7 +43,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   private static final long SWEEP_MILLIS = 1_000;
   private static final long LOOK_NANOS = 2_000_000;
 
-  /** More primaries than fit on a screen are shown as they last reported. */
+  /** With more masters than this, the status uses their last INFO replies. */
   private static final int MOST_REFRESHED = 20;
 
   private final Supplier<SupervisorView> view;
@@ -98,7 +101,7 @@ final class LiveOverview implements Overview, AutoCloseable {
   }
 
   private <T> CompletableFuture<T> forecast(String name, Supplier<T> answer) {
-    // Waiting for reports would make a sweep over hundreds of primaries take minutes.
+    // Waiting for INFO would make a sweep over hundreds of masters take minutes.
     long now = clock.getAsLong();
     boolean isSweep =
         now < sweepsUntil.getAndSet(now + SWEEP_MILLIS)
@@ -151,7 +154,7 @@ final class LiveOverview implements Overview, AutoCloseable {
     }
   }
 
-  /** Of a node that could give a newer one. */
+  /** Whether a reachable node of the group has sent no INFO reply since that time. */
   private boolean hasReportBefore(String name, long moment) {
     PrimaryView primary = view().primaries().get(name);
     return primary != null

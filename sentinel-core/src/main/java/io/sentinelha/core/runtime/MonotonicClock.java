@@ -1,9 +1,6 @@
 package io.sentinelha.core.runtime;
 
-/**
- * Milliseconds since the process began. Never falls and never jumps, whatever happens to the time
- * of day; only differences mean anything.
- */
+/** A millisecond clock that is not affected by changes to the time of day. */
 @FunctionalInterface
 public interface MonotonicClock {
 

@@ -6,14 +6,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shares out the files that the system lets this process have open. Clients must leave some for the
- * state file and for the links: who cannot save cannot vote.
+ * Lowers maxclients to fit the file descriptor limit. Some descriptors are reserved for links and
+ * the state file, because a supervisor that cannot save cannot vote.
  */
 final class OpenFiles {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
-  /** For the program itself, the state file, the listeners and the peers. */
+  /** For the JVM, the state file, the listeners and the peers. */
   private static final int RESERVED = 128;
 
   /** Two for each data node of a usual group. */
@@ -21,13 +21,7 @@ final class OpenFiles {
 
   private OpenFiles() {}
 
-  /**
-   * How many clients there may be.
-   *
-   * @param wanted at most so many
-   * @param primaries how many are watched
-   * @return at least 1
-   */
+  /** The number of clients to allow: at least 1, and at most {@code wanted}. */
   static int clients(long wanted, int primaries) {
     long allowed = clients(wanted, primaries, limit());
     if (allowed < wanted) {

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What commands may know of the process, and do to it. */
+/** Gives command handlers access to the running process: its settings, scripts and shutdown. */
 final class ProcessHost implements Host {
 
   private final ServerSettings settings;
@@ -24,7 +24,7 @@ final class ProcessHost implements Host {
   private final String runId = Supervisor.newId();
   private volatile ServerSettings.LogLevel level;
 
-  /** The listener and the links are made later than the commands. */
+  /** The listener and the links are suppliers because they are created after the commands. */
   ProcessHost(
       Supervisor.Owner owner,
       ConfigStore store,

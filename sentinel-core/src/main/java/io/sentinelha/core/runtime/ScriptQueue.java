@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which script runs when, as in Redis Sentinel: some at once, the others in order; one that asks
- * for it is run again, after a time that doubles. Knows nothing of processes. Safe for all threads.
+ * Schedules scripts as Redis Sentinel does: up to 16 run at once, and one that exits with status 1
+ * or by a signal is retried with exponential backoff. It starts no processes. Thread-safe.
  *
  * @see "Redis' sentinel.c: sentinelScheduleScriptExecution, sentinelCollectTerminatedScripts"
  */
@@ -18,24 +18,24 @@ final class ScriptQueue {
   static final int MOST_AT_ONCE = 16;
   static final int MOST_RUNS = 10;
 
-  /** The status of a script that could not be started; it is not tried again. */
+  /** The exit status for a script that could not be started; it is not retried. */
   static final int NOT_STARTED = 2;
 
   private static final int AGAIN = 1;
 
-  /** Java reports the end by a signal as this and its number. */
+  /** Java reports termination by a signal as 128 plus the signal's number. */
   private static final int SIGNALS = 128;
 
   private static final int LAST_SIGNAL = 64;
 
-  /** One order, from the first try to the last. */
+  /** One script invocation, including its retries. */
   static final class Job {
     private final Effect.RunScript order;
     private boolean isRunning;
     private long pid;
     private int runs;
 
-    /** When it was started, or when it may be. */
+    /** When it was started, or when it is due. */
     private long since;
 
     private Job(Effect.RunScript order, long now) {
@@ -50,7 +50,7 @@ final class ScriptQueue {
 
   private final List<Job> jobs = new ArrayList<>();
 
-  /** Adds an order. When there are too many, the oldest that does not run is forgotten. */
+  /** Queues a script. If the queue is full, the oldest waiting one is dropped. */
   synchronized void add(Effect.RunScript order, long now) {
     jobs.add(new Job(order, now));
     if (jobs.size() > MOST) {
@@ -58,7 +58,6 @@ final class ScriptQueue {
     }
   }
 
-  /** Those that are to be started now. */
   synchronized List<Job> due(long now) {
     return jobs.stream()
         .filter(job -> !job.isRunning && job.since <= now)
@@ -73,11 +72,7 @@ final class ScriptQueue {
     job.runs++;
   }
 
-  /**
-   * A script has ended.
-   *
-   * @return what to say if it failed for good: the path, the signal and the status
-   */
+  /** Records an exit; returns the details for -script-error if the script has finally failed. */
   synchronized Optional<String> ended(Job job, int status, long now) {
     int signal = status > SIGNALS && status <= SIGNALS + LAST_SIGNAL ? status - SIGNALS : 0;
     job.isRunning = false;
@@ -92,7 +87,7 @@ final class ScriptQueue {
         : Optional.of(job.order.words().get(0) + " " + signal + " " + (signal > 0 ? 0 : status));
   }
 
-  /** How long until the next one is to be tried again; 0 when none waits for that. */
+  /** The milliseconds until the next retry; 0 if there is none. */
   synchronized long nextTry(long now) {
     return jobs.stream()
         .filter(job -> !job.isRunning && job.since > now)

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the scripts of operators, each as a process of its own and without a shell, by the rules of
- * {@link ScriptQueue}. Nobody waits for one. What a script prints goes to the log.
+ * Runs notification and reconfiguration scripts in the background, without a shell, as {@link
+ * ScriptQueue} schedules them. Their output goes to the log.
  */
 final class Scripts implements AutoCloseable {
 
@@ -32,7 +32,7 @@ final class Scripts implements AutoCloseable {
   private static final int LONGEST_LINE = 1_000;
   private static final File RELAY = new File("/bin/cat");
 
-  /** Says how many run and how many wait, whenever that changes. */
+  /** Receives the numbers of running and queued scripts whenever they change. */
   @FunctionalInterface
   interface Counter {
     void count(int running, int waiting);
@@ -45,15 +45,13 @@ final class Scripts implements AutoCloseable {
   private final ScriptQueue queue = new ScriptQueue();
   private final ScheduledThreadPoolExecutor thread;
 
-  /** Why a program could not be started the last time, by its path; for that thread alone. */
+  /** The last start failure of each script, by path. Used only by the script thread. */
   private final Map<String, String> failures = new HashMap<>();
 
   /**
-   * Scripts that nobody has ordered yet.
-   *
-   * @param directory what {@code dir} says: scripts start there, as those of Redis
+   * @param directory the scripts' working directory: {@code dir}, as in Redis
    * @param clock in milliseconds
-   * @param announcer told when one failed for good or took too long; on a thread of its own
+   * @param announcer receives -script-error and -script-timeout, on the script thread
    */
   Scripts(Path directory, LongSupplier clock, Consumer<Notice> announcer, Counter counter) {
     this.directory = directory;
@@ -70,7 +68,7 @@ final class Scripts implements AutoCloseable {
     return made;
   }
 
-  /** From any thread; returns at once. */
+  /** Thread-safe; never blocks. */
   void run(Effect.RunScript order) {
     later(
         () -> {
@@ -79,7 +77,7 @@ final class Scripts implements AutoCloseable {
         });
   }
 
-  /** Everything that runs or waits, the oldest first. */
+  /** The running and queued scripts, oldest first. */
   List<PendingScript> pending() {
     return queue.pending(clock.getAsLong());
   }
@@ -102,7 +100,7 @@ final class Scripts implements AutoCloseable {
   private void start(ScriptQueue.Job job) {
     List<String> words = new ArrayList<>(job.order().words());
     if (words.get(0).indexOf('/') < 0) {
-      words.set(0, "./" + words.get(0)); // It is a path, not a name to be searched for.
+      words.set(0, "./" + words.get(0)); // Do not search PATH.
     }
     ProcessBuilder builder =
         new ProcessBuilder(words)
@@ -125,13 +123,13 @@ final class Scripts implements AutoCloseable {
     } catch (IOException e) {
       tellOfFailure(words.get(0), e);
       queue.started(job, 0, clock.getAsLong());
-      later(() -> ended(job, ScriptQueue.NOT_STARTED)); // Not while others are being started.
+      later(() -> ended(job, ScriptQueue.NOT_STARTED)); // After the current batch has started.
     }
   }
 
   /**
-   * Java closes the output of a process when it ends, which kills what it has left running at the
-   * next word. A relay lives as long as anybody may write to it.
+   * Pipes the output through cat. Java closes a process's output when it exits, which would kill
+   * its background children on their next write; cat lives as long as any writer does.
    */
   private static List<ProcessBuilder> withRelay(ProcessBuilder script) {
     return RELAY.canExecute()
@@ -139,7 +137,7 @@ final class Scripts implements AutoCloseable {
         : List.of(script);
   }
 
-  /** Once, until it can be started again: what follows is in the event about each run. */
+  /** Logs a start failure once until the script starts again; each run also publishes an event. */
   private void tellOfFailure(String path, IOException e) {
     String reason =
         String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
@@ -205,7 +203,7 @@ final class Scripts implements AutoCloseable {
     }
   }
 
-  /** No script is started any more; those that run may end their work. */
+  /** Starts no more scripts; running ones may finish. */
   @Override
   public void close() {
     thread.shutdown();

@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is wrong with this process, its files and its machine. */
+/**
+ * Finds problems of the supervisor process itself for the status report: a duplicate id, refused
+ * logins, configuration warnings, and low file limits, disk space or memory.
+ */
 final class SelfCheck {
 
   private static final long LEAST_ROOM_BYTES = 32L << 20;
@@ -36,9 +39,9 @@ final class SelfCheck {
   }
 
   /**
-   * Looks at the machine, so not for the engine's thread.
+   * Does file I/O, so it must not run on the engine thread.
    *
-   * @param refusals what nodes and peers have answered instead of serving
+   * @param refusals the current error of each node or peer that refuses this supervisor
    */
   List<Finding> findings(SupervisorView view, Map<Endpoint, String> refusals) {
     List<Finding> found = new ArrayList<>();
@@ -108,7 +111,7 @@ final class SelfCheck {
       return Files.readAllLines(PROCESS_STATUS).stream()
           .anyMatch(line -> line.matches("VmSwap:\\s*[1-9].*"));
     } catch (IOException e) {
-      return false; // Only Linux tells.
+      return false; // Only Linux has this file.
     }
   }
 

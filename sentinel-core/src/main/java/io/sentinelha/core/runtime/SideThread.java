@@ -6,8 +6,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A thread for what takes milliseconds and must delay neither decisions nor answers to others. It
- * is there only while there is work; work that finds too much before it is refused.
+ * A single on-demand thread for work that must not delay the engine or client replies. It rejects
+ * tasks when its queue is full.
  */
 final class SideThread implements Executor, AutoCloseable {
 

@@ -58,23 +58,23 @@ import org.slf4j.LoggerFactory;
  */
 public final class Supervisor implements AutoCloseable {
 
-  /** The program around a supervisor, which ends when the supervisor says so. */
+  /** The program that embeds a supervisor. */
   public interface Owner {
 
     /** This software's version. */
     String version();
 
-    /** Somebody ordered the end; called on any thread, must return at once. */
+    /** A client sent SHUTDOWN. Called on any thread; must not block. */
     void shutDown();
 
-    /** End at once with this status: an ordered crash, or a state that cannot be. */
+    /** Exits at once with a status, after a simulated crash or a broken invariant. */
     IntConsumer exit();
 
-    /** Change what is logged. */
+    /** Changes the log level. */
     Consumer<ServerSettings.LogLevel> logLevel();
   }
 
-  /** Exit status when the engine found itself in an impossible state. */
+  /** The exit status after a broken invariant in the engine. */
   public static final int BROKEN_STATUS = 70;
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
@@ -131,7 +131,7 @@ public final class Supervisor implements AutoCloseable {
     this.labeller = settings.podLabels().map(labels -> new PodLabeller(labels, this::view));
     this.group = EventLoops.create(SERVER_THREADS, "clients");
     this.listener = new Listener(config, commands(), group, observer);
-    if (settings.users().file().isEmpty()) { // Else ACL SAVE keeps them, and nothing else.
+    if (settings.users().file().isEmpty()) { // With an aclfile, only ACL SAVE stores users.
       listener.server().acl().keptBy(new UserKeeper());
     }
     this.addresses = new AddressCheck(settings, () -> !view().identity().announceIp().isEmpty());
@@ -148,7 +148,7 @@ public final class Supervisor implements AutoCloseable {
               addresses.look(event);
               post(event);
             });
-    // Last, because the engine's time begins here: what comes before is nobody's silence.
+    // Created last, because the engine's timeouts start here.
     RandomGenerator random = recorder.map(Recorder::random).orElseGet(SecureRandom::new);
     Engine engine = new Engine(state, settings.announcedPort(), random, clock.millis());
     EngineLoop.Stepper stepper =
@@ -167,10 +167,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Starts a supervisor. When this returns it listens and watches.
+   * Starts a supervisor, which is listening and monitoring when this returns.
    *
-   * @throws IOException if an address cannot be listened on, naming it, or if a new id cannot be
-   *     saved, saying why and what to do
+   * @throws IOException if it cannot listen on an address or save a new id
    */
   public static Supervisor start(ConfigFile file, SupervisorObserver observer, Owner owner)
       throws IOException {
@@ -178,9 +177,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Starts a supervisor that records what its engine is given.
+   * Starts a supervisor that records the engine's events.
    *
-   * @throws IOException also if that cannot be recorded
+   * @throws IOException also if the recording directory cannot be used
    */
   public static Supervisor start(
       ConfigFile file,
@@ -189,7 +188,7 @@ public final class Supervisor implements AutoCloseable {
       Optional<Recorder.Settings> recording)
       throws IOException {
     if (file.config().isNewId()) {
-      // Nobody may hear of an id that a crash would replace by another.
+      // Save the id before announcing it, or a crash would replace it with another.
       requireSaved(file.save(file.config().state()));
     }
     Optional<Recorder> recorder = Optional.empty();
@@ -232,7 +231,7 @@ public final class Supervisor implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The timer ends with its group.
   private void open() throws IOException {
-    links.warmUp(); // Who can be reached is ready.
+    links.warmUp(); // Before listening, so that a reachable supervisor is also ready.
     listener.open();
     restorePauses();
     if (membership.isPresent()) {
@@ -251,9 +250,7 @@ public final class Supervisor implements AutoCloseable {
     addresses.tryAnnounced(config().state().identity());
   }
 
-  /**
-   * What is left of them by the clock on the wall; the engine sees to it that it is not too much.
-   */
+  /** Restores the remaining time of failover pauses by the wall clock; the engine caps it. */
   private void restorePauses() {
     long wall = System.currentTimeMillis();
     for (DurableState.Primary primary : config().state().primaries()) {
@@ -283,7 +280,7 @@ public final class Supervisor implements AutoCloseable {
         () -> membership);
   }
 
-  /** Saves users with everything else. */
+  /** Saves ACL users to the configuration file. */
   private final class UserKeeper implements Acl.Keeper {
 
     @Override
@@ -315,12 +312,12 @@ public final class Supervisor implements AutoCloseable {
     return loop.view();
   }
 
-  /** What it tells operators. */
+  /** The status, forecast and history queries for operators. */
   public Overview overview() {
     return overview;
   }
 
-  /** What operators can order. */
+  /** The switchover, failover and pause operations for operators. */
   public Controls controls() {
     return new EngineControls(new EngineOrders());
   }
@@ -335,27 +332,27 @@ public final class Supervisor implements AutoCloseable {
     return new StatusJson.Surroundings(owner.version(), System.currentTimeMillis(), findings);
   }
 
-  /** Whether clients are served without a login; that can change while it runs. */
+  /** Whether clients are served without authentication; this can change at run time. */
   public CompletableFuture<Boolean> isOpenToAll() {
     return CompletableFuture.supplyAsync(listener::isOpenToAll, group);
   }
 
-  /** How new connections of clients are encrypted; only with a {@code tls-port}. */
+  /** The TLS context for new client connections; requires a {@code tls-port}. */
   public SslContext tlsContext() {
     return listener.tlsContext();
   }
 
-  /** The clock of the view's moments, in milliseconds. */
+  /** The clock of the view's timestamps, in milliseconds. */
   public long now() {
     return clock.millis();
   }
 
-  /** Whether the engine runs and its last view is young. */
+  /** Whether the engine is running and has recently published a view. */
   public boolean isAlive() {
     return loop.isAlive();
   }
 
-  // Effects. On the engine's thread, in order; nothing here waits.
+  // Effects run in order on the engine thread, and must not block.
 
   private void perform(Effect effect) {
     if (effect instanceof Effect.Send send) {
@@ -382,7 +379,7 @@ public final class Supervisor implements AutoCloseable {
     } else if (effect instanceof Effect.LookUp name) {
       links.lookUp(name);
     } else if (effect instanceof Effect.Exit exit) {
-      recorder.ifPresent(Recorder::close); // The process ends without looking back.
+      recorder.ifPresent(Recorder::close); // The exit skips the normal shutdown.
       owner.exit().accept(exit.status());
     } else {
       throw new AssertionError("no performer for " + effect);
@@ -408,7 +405,7 @@ public final class Supervisor implements AutoCloseable {
     owner.exit().accept(BROKEN_STATUS);
   }
 
-  /** Stops listening, watching and saving, in this order; takes less than a second. */
+  /** Stops listening, monitoring and saving, in this order; takes less than a second. */
   @Override
   public void close() {
     if (!closed.compareAndSet(false, true)) {
@@ -426,7 +423,7 @@ public final class Supervisor implements AutoCloseable {
       history.close();
       recorder.ifPresent(Recorder::close);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // The rest ends with the owner.
+      Thread.currentThread().interrupt();
     }
     group.shutdownGracefully(0, 100, TimeUnit.MILLISECONDS).awaitUninterruptibly(200);
   }
@@ -435,7 +432,7 @@ public final class Supervisor implements AutoCloseable {
     @Override
     public void place(LongFunction<Event> order, Consumer<Reply> then) {
       if (agreement.isPresent() && ClusterOrders.isForAll(order.apply(0))) {
-        // On the engine's thread, where it is known what is watched at this moment.
+        // Decide on the engine thread, which knows the currently monitored masters.
         loop.execute(
             () -> {
               if (!agreement.get().take(order.apply(0), then)) {

@@ -4,8 +4,8 @@ import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Notice;
 
 /**
- * Told what a supervisor does, by several threads. Returns at once; never throws. Metrics are made
- * of this.
+ * Receives a supervisor's activity, for example for metrics. Several threads call it; methods must
+ * not block or throw.
  */
 public interface SupervisorObserver {
 
@@ -14,39 +14,27 @@ public interface SupervisorObserver {
   /** An event was published or, if its level is debug, only logged. */
   default void onNotice(Notice notice) {}
 
-  /**
-   * State was saved, or was not.
-   *
-   * @param nanos how long it took, the flush to disk included
-   */
+  /** An attempt to save the state has ended; {@code nanos} includes the fsync. */
   default void onSave(boolean saved, long nanos) {}
 
-  /**
-   * A command was answered.
-   *
-   * @param name in lower case; of a subcommand {@code container|name}
-   */
+  /** A command was answered; its name is in lower case, such as {@code sentinel|masters}. */
   default void onCommand(String name, long nanos, boolean failed) {}
 
-  /** More is known of an attempt at a failover; called on the engine's thread. */
+  /** The record of a failover attempt has changed; called on the engine thread. */
   default void onAccount(Account account) {}
 
-  /** A client was turned away. */
+  /** A client connection was rejected. */
   default void onRejected(String reason) {}
 
-  /**
-   * The engine took in a batch of events.
-   *
-   * @param nanos how long that took: for so long, nobody else was heard
-   */
+  /** The engine has handled a batch of events, which kept its thread busy for {@code nanos}. */
   default void onBatch(int events, long nanos) {}
 
-  /** Another number of scripts runs, or waits. */
+  /** The number of running or queued scripts has changed. */
   default void onScripts(int running, int waiting) {}
 
-  /** So much more of the recording is on its way to the disk. */
+  /** This many bytes were written to the recording. */
   default void onRecorded(long bytes) {}
 
-  /** The engine took in events that are missing in the recording. */
+  /** The engine handled events that the recorder had to drop. */
   default void onUnrecorded(long events) {}
 }

@@ -1,10 +1,10 @@
 /**
- * The running supervisor: one thread that feeds the engine and carries out its effects, and the
- * parts around it (links, saver, listener) wired together. Takes no decisions.
+ * Assembles and runs a supervisor: the engine thread, links, state saver and listener. It makes no
+ * failover decisions.
  *
- * <p>The only package of this module that knows all the others. Tells what happens to a {@link
- * io.sentinelha.core.runtime.SupervisorObserver}; must not know Prometheus or the command line.
- * Used by {@code sentinel-cli}.
+ * <p>This is the only package of the module that depends on all the others. It reports to a {@link
+ * io.sentinelha.core.runtime.SupervisorObserver}, and must not depend on Prometheus or the command
+ * line.
  */
 @NullMarked
 package io.sentinelha.core.runtime;
