@@ -152,7 +152,7 @@ final class CommandLineTest {
   void whereNothingWasRecordedThereIsNothingToReplay() {
     Outcome outcome = Outcome.of("replay", folder.toString());
     assertThat(outcome.status()).isEqualTo(1);
-    assertThat(outcome.err()).contains(folder.toString(), "the folder given to --record");
+    assertThat(outcome.err()).contains(folder.toString(), "the directory given to --record");
   }
 
   @Test

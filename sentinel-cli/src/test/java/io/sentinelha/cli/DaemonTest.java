@@ -101,7 +101,7 @@ final class DaemonTest {
         String[] words = ("-p " + port + " sentinel config set " + name).split(" ");
         assertThat(DaemonProcess.cli(words)).isEqualTo("OK");
       }
-      await().atMost(PATIENCE).until(() -> daemon.output().contains("nobody listens there"));
+      await().atMost(PATIENCE).until(() -> daemon.output().contains("peers cannot reach it"));
     }
   }
 

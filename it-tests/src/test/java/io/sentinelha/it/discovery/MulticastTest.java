@@ -108,7 +108,7 @@ final class MulticastTest {
     await()
         .atMost(PATIENCE)
         .untilAsserted(
-            () -> assertThat(last("s3@198.18.0.2")).contains("no network leads to the group"));
+            () -> assertThat(last("s3@198.18.0.2")).contains("no route to the multicast group"));
 
     network.plug(late, true);
 

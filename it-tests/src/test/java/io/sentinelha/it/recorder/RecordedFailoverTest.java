@@ -159,6 +159,6 @@ final class RecordedFailoverTest {
     Cli.Outcome outcome = Cli.run(folder, conf.toString(), "--record", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(String.join("\n", outcome.err()))
-        .contains("*** Cannot start ***", file.toString(), "--record needs a folder");
+        .contains("*** Cannot start ***", file.toString(), "--record needs a directory");
   }
 }

@@ -235,7 +235,7 @@ public final class ClusterNode {
     if (name.equals(ctx.self.name())) {
       ctx.answer(request, Refusal.IGNORED, "");
     } else if (member.isEmpty()) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is no member");
+      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is not a member");
     } else {
       remove(request, member.get(), Removal.FORCED, force);
     }
@@ -252,12 +252,17 @@ public final class ClusterNode {
     ctx.now = Math.max(ctx.now, now);
     Optional<Member> member = ctx.roster().named(name);
     if (member.isEmpty()) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is no member");
+      ctx.answer(request, Refusal.NOT_IN_CLUSTER, name + " is not a member");
     } else if (ctx.hearsMajority() || !ctx.neighbour(member.get().id()).isDown()) {
-      ctx.answer(request, Refusal.BUSY, "the members can agree on that: leave UNSAFE out");
+      ctx.answer(
+          request,
+          Refusal.BUSY,
+          "a majority or that member is reachable: repeat the command without UNSAFE");
     } else if (!token.equals(ClusterStatus.token(ctx.roster()))) {
       ctx.answer(
-          request, Refusal.BUSY, "the word behind UNSAFE is not the one that the status shows now");
+          request,
+          Refusal.BUSY,
+          "the UNSAFE token is wrong or outdated: see 'sentinel cluster status'");
     } else {
       Epoch beyond = new Epoch(ctx.around.voted().value() + FAR);
       List<Member> left =
@@ -278,25 +283,22 @@ public final class ClusterNode {
     int left = ctx.roster().members().size() - 1;
     int quorum = ctx.around.highestQuorum();
     if (left < 1) {
-      ctx.answer(request, Refusal.NOT_IN_CLUSTER, "this node is alone");
+      ctx.answer(request, Refusal.NOT_IN_CLUSTER, "this node is the only member");
     } else if (!ctx.hearsMajority()) {
       ctx.answer(request, Refusal.NO_QUORUM, council.noMajority());
     } else if (left < quorum && !force) {
       ctx.answer(
           request,
           Refusal.QUORUM_TOO_HIGH,
-          "a master asks for a quorum of "
-              + quorum
-              + ", and "
-              + left
-              + " members would be left: lower it with SENTINEL SET <master> quorum, or force it");
+          "a master has a quorum of %s, but only %s members would remain:".formatted(quorum, left)
+              + " lower it with SENTINEL SET <master> quorum, or use FORCE");
     } else if (ctx.roster().isMixed() && !force) {
       ctx.answer(
           request,
           Refusal.MIXED,
-          "redis-sentinels vote here too and go on counting "
+          "Redis Sentinels also vote here and would keep counting "
               + who.id()
-              + ": force it, then give SENTINEL RESET to each of them, 30 seconds apart, and"
+              + ": use FORCE, then send SENTINEL RESET to each of them, 30 seconds apart, and"
               + " SENTINEL CLUSTER FORGET with that id to a member");
     } else {
       council.want(new Change.Remove(who.id(), why), request, Optional.empty());
@@ -307,7 +309,8 @@ public final class ClusterNode {
   public void share(long now, long request, SortedMap<String, Optional<String>> texts) {
     ctx.now = Math.max(ctx.now, now);
     if (!ctx.hearsMajority()) {
-      String why = ctx.roster().exists() ? council.noMajority() : "this node is in no cluster yet";
+      String why =
+          ctx.roster().exists() ? council.noMajority() : "this node is not in a cluster yet";
       ctx.answer(request, Refusal.NO_QUORUM, why);
     } else {
       council.want(new Change.Share(texts), request, Optional.empty());

@@ -146,25 +146,24 @@ final class Council {
       return false;
     }
     if (wanted.proposed()) {
-      failed(wanted, Refusal.UNDECIDED, "not all answered: it may still be agreed");
+      failed(
+          wanted,
+          Refusal.UNDECIDED,
+          "timed out waiting for a majority; the change may still take effect");
     } else {
       failed(
           wanted,
           ctx.hearsMajority() ? Refusal.BUSY : Refusal.NO_QUORUM,
           ctx.hearsMajority()
-              ? "others have changed the list all the time: try again"
+              ? "timed out because of concurrent membership changes: try again"
               : noMajority());
     }
     return true;
   }
 
   String noMajority() {
-    return ctx.running()
-        + " of "
-        + ctx.roster().members().size()
-        + " members are heard, and "
-        + ctx.roster().majority()
-        + " must agree: 'sentinel cluster status' shows who is missing";
+    return "%s of %s members are reachable, and %s must agree: run 'sentinel cluster status'"
+        .formatted(ctx.running(), ctx.roster().members().size(), ctx.roster().majority());
   }
 
   private void succeeded(Wanted wanted) {

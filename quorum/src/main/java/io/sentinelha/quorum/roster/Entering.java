@@ -52,10 +52,10 @@ final class Entering {
       ctx.answer(
           request,
           Refusal.ALREADY_IN_CLUSTER,
-          target + " is a member of this cluster; force it if it has gone on in another one");
+          target + " is a member of this cluster; use FORCE if it has moved to another one");
     } else if (ctx.entry.isPresent() && !(force && ctx.entry.get().isUnattended())) {
       NodeName other = ctx.entry.get().target();
-      ctx.answer(request, Refusal.BUSY, "this node is joining " + other + " at the moment");
+      ctx.answer(request, Refusal.BUSY, "this node is already joining " + other);
     } else if (roster.members().size() > 1 && !ctx.hearsMajority() && !force) {
       ctx.answer(request, Refusal.OLD_CLUSTER_NO_QUORUM, council.noMajority());
     } else {
@@ -107,7 +107,7 @@ final class Entering {
         ctx.answer(
             entry.request(),
             Refusal.UNDECIDED,
-            "the other cluster has not said yet that this node is in: it goes on by itself");
+            "the other cluster has not confirmed the join yet; it continues in the background");
         ctx.entry = Optional.of(entry.unattended());
       }
     }
@@ -162,7 +162,7 @@ final class Entering {
 
   void asked(Member who) {
     if (!ctx.roster().exists() || !ctx.hearsMajority()) {
-      String why = ctx.roster().exists() ? council.noMajority() : "it is in no cluster yet";
+      String why = ctx.roster().exists() ? council.noMajority() : "it is not in a cluster yet";
       ctx.send(who.name(), new Message.Sorry(Refusal.NO_QUORUM, why));
       return;
     }

@@ -34,7 +34,7 @@ public record NodeName(String name, String host, int port) implements Comparable
     }
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "the part before '@' may have letters, digits, '_' and '-' only: '" + name + "'");
+          "the part before '@' may contain only letters, digits, '_' and '-': '" + name + "'");
     }
     if (!HOST.matcher(host).matches()) {
       throw new IllegalArgumentException(
@@ -43,7 +43,7 @@ public record NodeName(String name, String host, int port) implements Comparable
               + "'");
     }
     if (port < 0 || port > HIGHEST_PORT) {
-      throw new IllegalArgumentException("no port: " + port);
+      throw new IllegalArgumentException("invalid port: " + port);
     }
   }
 
@@ -85,7 +85,7 @@ public record NodeName(String name, String host, int port) implements Comparable
 
   private static int port(String digits, String text) {
     if (!digits.matches("[0-9]{1,5}") || digits.matches("0+")) {
-      throw new IllegalArgumentException("'" + digits + "' is no port in '" + text + "'");
+      throw new IllegalArgumentException("'" + digits + "' is not a valid port in '" + text + "'");
     }
     return Integer.parseInt(digits);
   }

@@ -83,14 +83,14 @@ public record Roster(
   /** Why the change is invalid for this version; empty if it is valid. */
   public Optional<String> objection(Change change) {
     if (change instanceof Change.Found) {
-      return exists() ? Optional.of("the cluster exists") : Optional.empty();
+      return exists() ? Optional.of("the cluster already exists") : Optional.empty();
     }
     if (!exists()) {
       return Optional.of("there is no cluster yet");
     }
     if (change instanceof Change.Add add) {
       if (has(add.member().id())) {
-        return Optional.of(add.member().name() + " is a member already");
+        return Optional.of(add.member().name() + " is already a member");
       }
       boolean replaces = named(add.member().name()).isPresent();
       return members.size() >= MOST_MEMBERS && !replaces
@@ -99,19 +99,21 @@ public record Roster(
     }
     if (change instanceof Change.Count count) {
       return has(count.id()) || plain.contains(count.id())
-          ? Optional.of("it is counted already")
+          ? Optional.of("that id is already a voter")
           : plain.size() >= MOST_MEMBERS
-              ? Optional.of("no more than " + MOST_MEMBERS + " others are counted")
+              ? Optional.of("a cluster has at most " + MOST_MEMBERS + " non-member voters")
               : Optional.empty();
     }
     if (change instanceof Change.Forget forget) {
-      return plain.contains(forget.id()) ? Optional.empty() : Optional.of("it is not counted");
+      return plain.contains(forget.id())
+          ? Optional.empty()
+          : Optional.of("that id is not in plain_voters");
     }
     if (change instanceof Change.Remove remove) {
       if (!has(remove.id())) {
-        return Optional.of("it is no member");
+        return Optional.of("that node is not a member");
       }
-      return members.size() == 1 ? Optional.of("it is the only member") : Optional.empty();
+      return members.size() == 1 ? Optional.of("that node is the only member") : Optional.empty();
     }
     return Optional.empty();
   }

@@ -78,11 +78,11 @@ public final class Bus implements AutoCloseable {
       Limits limits,
       Routes.Finder finder) {
     if (settings.secret().bytes().length == 0) {
-      throw new IllegalArgumentException("a cluster needs a secret that is not empty");
+      throw new IllegalArgumentException("cluster.secret must not be empty");
     }
     if (settings.name().getBytes(StandardCharsets.UTF_8).length > Greeting.LONGEST_CLUSTER) {
       throw new IllegalArgumentException(
-          "the name of a cluster may have " + Greeting.LONGEST_CLUSTER + " bytes");
+          "cluster.name must not be longer than " + Greeting.LONGEST_CLUSTER + " bytes");
     }
     Optional<Certificates> certificates = tls.map(Certificates::new);
     IoEventLoopGroup group = EventLoops.create(1, "bus");
@@ -121,10 +121,10 @@ public final class Bus implements AutoCloseable {
   public void send(NodeName to, byte[] message) {
     if (message.length > LONGEST_MESSAGE) {
       throw new IllegalArgumentException(
-          "a message of " + message.length + " bytes; " + LONGEST_MESSAGE + " are the most");
+          "a message of " + message.length + " bytes exceeds the limit of " + LONGEST_MESSAGE);
     }
     if (message.length == 0) {
-      throw new IllegalArgumentException("an empty message");
+      throw new IllegalArgumentException("cannot send an empty message");
     }
     if (to.equals(terms.settings().self())) {
       throw new IllegalArgumentException(to + " is this node itself");
@@ -157,7 +157,7 @@ public final class Bus implements AutoCloseable {
     try {
       terms.loop().execute(task);
     } catch (RejectedExecutionException e) {
-      log.debug("the bus is closed, nothing is sent any more", e);
+      log.debug("dropped a task because the cluster bus is closed", e);
     }
   }
 

@@ -70,7 +70,7 @@ final class Certificates {
         } catch (IllegalArgumentException e) {
           log.atWarn()
               .addKeyValue("reason", e.getMessage())
-              .log("the bus keeps its old certificates, the new ones cannot be used");
+              .log("cannot load the new TLS certificates; the cluster bus keeps the old ones");
         }
       }
       return context;

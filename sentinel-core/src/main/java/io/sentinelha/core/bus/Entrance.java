@@ -64,17 +64,13 @@ final class Entrance implements AutoCloseable {
       if (!isInUse(e)) {
         throw e;
       }
+      String origin =
+          self.port() == 0
+              ? " (%s plus the number at the end of %s)".formatted(ports.base(), self.name())
+              : "";
       throw new IOException(
-          "port "
-              + port
-              + " is in use: the name "
-              + self
-              + " leads there"
-              + (self.port() == 0
-                  ? " (" + ports.base() + " and the number at the end of " + self.name() + ")"
-                  : "")
-              + "; stop the other program, or give this node another "
-              + (self.port() == 0 ? "number" : "port"),
+          "cluster bus port %s of %s%s is in use: stop the other program, or change node.name"
+              .formatted(port, self, origin),
           e);
     }
   }
@@ -91,11 +87,8 @@ final class Entrance implements AutoCloseable {
       }
     }
     throw new IOException(
-        "all ports from "
-            + ports.lowest()
-            + " to "
-            + ports.highest()
-            + " are in use: raise cluster.listen-max");
+        "all ports from %s to %s are in use: raise cluster.listen-max"
+            .formatted(ports.lowest(), ports.highest()));
   }
 
   private static boolean isInUse(ListenException e) {

@@ -99,11 +99,9 @@ final class Epmd {
   private static void expect(boolean isTrue, InetSocketAddress mapper) throws IOException {
     if (!isTrue) {
       throw new IOException(
-          "whoever listens at port "
-              + mapper.getPort()
-              + " of "
-              + mapper.getAddress().getHostAddress()
-              + " is no port mapper: stop it, or set another cluster.mapper-port on all nodes");
+          "the program on port %s of %s is not a port mapper"
+                  .formatted(mapper.getPort(), mapper.getAddress().getHostAddress())
+              + ": stop it, or set another cluster.mapper-port on all nodes");
     }
   }
 }

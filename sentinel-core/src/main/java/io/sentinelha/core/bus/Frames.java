@@ -30,9 +30,8 @@ final class Frames extends ByteToMessageDecoder {
       throw new TooLongFrameException(
           "a frame of "
               + Integer.toUnsignedString(length)
-              + " bytes where "
-              + longest
-              + " are the most");
+              + " bytes exceeds the limit of "
+              + longest);
     }
     if (in.readableBytes() - Integer.BYTES >= length) {
       in.skipBytes(Integer.BYTES);

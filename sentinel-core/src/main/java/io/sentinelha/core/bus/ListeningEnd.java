@@ -64,7 +64,7 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
   private void prove(ChannelHandlerContext context, Greeting greeting, Proof proof, byte[] shown) {
     if (!MessageDigest.isEqual(shown, proof.ofCaller())) {
       context.writeAndFlush(Frames.of(context, Verdict.REFUSED), context.voidPromise());
-      refuse(context, Reason.SECRET, "it says that it is " + greeting.from());
+      refuse(context, Reason.SECRET, "it claims to be " + greeting.from());
       return;
     }
     Verdict verdict = Verdict.on(greeting, terms.settings());
@@ -80,7 +80,7 @@ final class ListeningEnd extends SimpleChannelInboundHandler<ByteBuf> {
               context,
               Reason.CLUSTER,
               greeting.from() + " belongs to '" + greeting.cluster() + "'");
-      case OTHER_NAME -> refuse(context, Reason.NAME, greeting.from() + " has called");
+      case OTHER_NAME -> refuse(context, Reason.NAME, greeting.from() + " used another name");
     }
   }
 

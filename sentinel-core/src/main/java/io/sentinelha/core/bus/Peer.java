@@ -109,7 +109,7 @@ final class Peer implements Connection.Owner {
       try {
         owner.unreachable(node, why);
       } catch (RuntimeException e) {
-        log.error("a node that cannot be reached could not be dealt with", e);
+        log.error("failed to report an unreachable cluster node", e);
       }
     }
   }
@@ -151,7 +151,7 @@ final class Peer implements Connection.Owner {
     try {
       owner.heard(node, message);
     } catch (RuntimeException e) {
-      log.atError().addKeyValue("from", node).setCause(e).log("a message could not be dealt with");
+      log.atError().addKeyValue("from", node).setCause(e).log("failed to handle a bus message");
     }
   }
 

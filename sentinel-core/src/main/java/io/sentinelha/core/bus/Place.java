@@ -32,7 +32,7 @@ record Place(NodeName node, InetAddress address, int port) {
       return this
           + " refuses connections: start the supervisor there, and check that its name is "
           + node
-          + ", for the port follows from the name";
+          + ", which determines the port";
     }
     if (failure instanceof io.netty.channel.ConnectTimeoutException || text.contains("timed out")) {
       return this
@@ -48,14 +48,14 @@ record Place(NodeName node, InetAddress address, int port) {
 
   String silent(Duration limit) {
     return this
-        + " accepts connections and says nothing for "
+        + " accepts connections but does not reply within "
         + limit.toMillis()
         + " ms: check that a supervisor listens there, and that both use TLS or neither does";
   }
 
   String hungUp() {
     return this
-        + " accepts connections and hangs up: check that a supervisor listens there, and that both"
+        + " closes the connection: check that a supervisor listens there, and that both"
         + " use TLS or neither does";
   }
 
@@ -69,7 +69,7 @@ record Place(NodeName node, InetAddress address, int port) {
     return this
         + ": TLS failed ("
         + reason(failure)
-        + "): check that both use TLS, and that each trusts who signed the other's certificate";
+        + "): check that both use TLS, and that each trusts the other's certificate authority";
   }
 
   /** The innermost message, which is the most specific; truncated, as TLS may append a dump. */
@@ -91,13 +91,13 @@ record Place(NodeName node, InetAddress address, int port) {
   }
 
   String otherSecret() {
-    return this + " refuses us: the secrets differ, set the same cluster.secret on both nodes";
+    return this
+        + " rejects this node because the secrets differ: set the same cluster.secret on both nodes";
   }
 
   String unproved() {
     return this
-        + " does not know the cluster secret, though it asked for a proof of it: find out who"
-        + " listens there";
+        + " failed to prove that it knows the cluster secret: check which program listens there";
   }
 
   /** Describes the mismatch between two nodes that have the same secret. */
@@ -105,21 +105,13 @@ record Place(NodeName node, InetAddress address, int port) {
     return switch (verdict.outcome()) {
       case WELCOME -> this + " can be reached";
       case OTHER_VERSION ->
-          this
-              + " speaks version "
-              + verdict.own()
-              + " of the bus' protocol, this node version "
-              + Greeting.VERSION
-              + ": run the same release on both nodes";
+          "%s uses bus protocol version %s, this node version %s: run the same release on both"
+              .formatted(this, verdict.own(), Greeting.VERSION);
       case OTHER_CLUSTER ->
-          this
-              + " belongs to the cluster '"
-              + verdict.own()
-              + "', this node to '"
-              + cluster
-              + "': set the same cluster.name on both nodes";
+          "%s belongs to the cluster '%s', this node to '%s': set the same cluster.name on both nodes"
+              .formatted(this, verdict.own(), cluster);
       case OTHER_NAME ->
-          this + " is called " + verdict.own() + ", not " + node + ": use the name that it has";
+          this + " is called " + verdict.own() + ", not " + node + ": use its actual node.name";
     };
   }
 }

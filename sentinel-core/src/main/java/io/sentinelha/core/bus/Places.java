@@ -43,12 +43,8 @@ final class Places implements Routes.Finder {
       addresses = InetAddress.getAllByName(node.host());
     } catch (UnknownHostException e) {
       throw new IOException(
-          node.host()
-              + ":"
-              + port
-              + ": the host name leads nowhere: check the part of "
-              + node
-              + " behind the @, and this machine's DNS",
+          "%s:%s: cannot resolve the host name: check the host in %s, and this machine's DNS"
+              .formatted(node.host(), port, node),
           e);
     }
     return isMapped
@@ -63,13 +59,9 @@ final class Places implements Routes.Finder {
         .orElseThrow(
             () ->
                 new IOException(
-                    node
-                        + ": "
-                        + ports.base()
-                        + " and the number at the end of "
-                        + node.name()
-                        + " lead beyond the last port, 65535: take a smaller number, or name a port"
-                        + " as in "
+                    "%s: %s plus the number at the end of %s is above the highest port, 65535"
+                            .formatted(node, ports.base(), node.name())
+                        + ": use a smaller number, or give a port as in "
                         + new NodeName(node.name(), node.host(), ports.base())));
   }
 
@@ -84,10 +76,7 @@ final class Places implements Routes.Finder {
           return new Place(node, address, port.getAsInt());
         }
         throw new IOException(
-            "the port mapper at "
-                + mapper
-                + " does not know "
-                + node.name()
+            "the port mapper at %s does not know %s".formatted(mapper, node.name())
                 + ": start the supervisor there, with the same cluster.port-mode");
       } catch (ConnectException e) {
         first = first == null ? unanswered(mapper, "refuses connections", e) : first;
@@ -100,11 +89,8 @@ final class Places implements Routes.Finder {
 
   private static IOException unanswered(Place mapper, String what, IOException cause) {
     return new IOException(
-        "the port mapper at "
-            + mapper
-            + " "
-            + what
-            + ": start the supervisor there, and let no firewall close the port",
+        "the port mapper at %s %s: start the supervisor there, and check the firewall"
+            .formatted(mapper, what),
         cause);
   }
 }

@@ -85,7 +85,7 @@ final class PortMapper implements AutoCloseable {
       all.add(LOOPBACK);
     }
     PortMapper mapper = new PortMapper(group, List.copyOf(all), port);
-    log.atInfo().addKeyValue("port", port).log("this host has no port mapper, so this is one");
+    log.atInfo().addKeyValue("port", port).log("started a port mapper because none was running");
     return mapper;
   }
 

@@ -24,14 +24,14 @@ final class Refusals {
   private final Map<String, Set<Reason>> logged = new HashMap<>();
 
   enum Reason {
-    PROTOCOL("it does not speak the bus' protocol"),
+    PROTOCOL("it does not speak the cluster bus protocol"),
     TLS("TLS failed"),
-    SECRET("its cluster secret is another one"),
-    VERSION("it speaks another version of the bus' protocol: run the same release on all members"),
+    SECRET("it has a different cluster.secret"),
+    VERSION("it uses another bus protocol version: run the same release on all members"),
     CLUSTER("it belongs to another cluster"),
-    NAME("it takes this node for another one"),
-    SLOW("it did not prove in time that it knows the cluster secret"),
-    CHANGED("a message was changed, lost or repeated on its way"),
+    NAME("it expects a different node.name at this address"),
+    SLOW("it did not authenticate in time"),
+    CHANGED("a message was modified, lost or replayed in transit"),
     LENGTH("it has sent a message that is too long");
 
     private final String text;
@@ -52,9 +52,9 @@ final class Refusals {
           .addKeyValue("address", address)
           .addKeyValue("reason", reason.text)
           .addKeyValue("detail", detail)
-          .log("a connection to the bus is refused");
+          .log("rejected a cluster bus connection");
       if (logged.size() == MOST_ADDRESSES) {
-        log.warn("refused connections to the bus from more addresses are only counted");
+        log.warn("too many rejected cluster bus connections; new addresses are no longer logged");
       }
     }
   }

@@ -64,10 +64,8 @@ final class Routes implements AutoCloseable {
             ? failure.getCause()
             : failure;
     return cause instanceof TimeoutException
-        ? node
-            + ": looking up where it is takes longer than "
-            + limit.toMillis()
-            + " ms: check this machine's DNS"
+        ? "%s: the address lookup timed out after %s ms: check this machine's DNS"
+            .formatted(node, limit.toMillis())
         : String.valueOf(cause.getMessage());
   }
 

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 final class ClusterCommands {
 
   static final String NONE =
-      "NOCLUSTER This supervisor finds others by their hellos and has no list of members:"
-          + " set node.name, cluster.secret and cluster.discovery for that";
+      "NOCLUSTER This supervisor has no member list and finds peers by hello messages:"
+          + " set node.name, cluster.secret and cluster.discovery to form a cluster";
 
   private final Supplier<Optional<Membership>> membership;
 
@@ -59,7 +59,7 @@ final class ClusterCommands {
       call.reply()
           .error(
               "ERR Unknown subcommand or wrong number of arguments: SENTINEL CLUSTER STATUS |"
-                  + " JOIN <name> [FORCE] | LEAVE [FORCE] | FORCE-LEAVE <name> [FORCE | UNSAFE <word>] |"
+                  + " JOIN <name> [FORCE] | LEAVE [FORCE] | FORCE-LEAVE <name> [FORCE | UNSAFE <token>] |"
                   + " HEAL | FORGET <id> | DISCOVERY ENABLE|DISABLE");
     }
   }
@@ -68,7 +68,7 @@ final class ClusterCommands {
     try {
       return name(words.text(3), cluster.status());
     } catch (IllegalArgumentException e) {
-      throw CommandError.of("ERR No name of a node: " + e.getMessage());
+      throw CommandError.of("ERR Invalid node name: " + e.getMessage());
     }
   }
 

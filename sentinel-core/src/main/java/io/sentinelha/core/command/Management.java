@@ -78,7 +78,7 @@ final class Management {
       reply.array(3).integer(state.down() ? 1 : 0);
       reply.bulk(state.leader()).integer(state.leaderEpoch());
     } else {
-      throw new AssertionError("no form for " + answer);
+      throw new AssertionError("no RESP encoding for " + answer);
     }
   }
 

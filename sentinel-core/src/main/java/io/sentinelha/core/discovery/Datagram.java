@@ -37,7 +37,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
           return kind;
         }
       }
-      throw new IllegalArgumentException("it says what only a later version understands");
+      throw new IllegalArgumentException("its type is unknown to this version");
     }
   }
 
@@ -86,7 +86,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
       try {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         if (in.getInt() != MAGIC) {
-          throw new IllegalArgumentException("it is something else");
+          throw new IllegalArgumentException("it is not a discovery datagram");
         }
         byte kind = in.get();
         Nonce nonce = new Nonce(in.getLong(), in.getLong());
@@ -102,7 +102,7 @@ record Datagram(Kind kind, Nonce nonce, NodeName node) {
         return new Datagram(
             Kind.of(kind), nonce, NodeName.parse(new String(node, StandardCharsets.UTF_8)));
       } catch (BufferUnderflowException e) {
-        throw new IllegalArgumentException("it is something else, or cut off", e);
+        throw new IllegalArgumentException("it is truncated or not a discovery datagram", e);
       }
     }
 

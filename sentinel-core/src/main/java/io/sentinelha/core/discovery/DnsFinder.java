@@ -58,7 +58,7 @@ final class DnsFinder implements Finder {
   @Override
   public List<NodeName> find() throws IOException {
     if (!DNS_NAME.matcher(settings.name()).matches()) {
-      throw new IOException("'" + settings.name() + "' is no DNS name");
+      throw new IOException("'" + settings.name() + "' is not a valid DNS name");
     }
     try {
       return sieve.names(records(), this::name);
@@ -66,16 +66,12 @@ final class DnsFinder implements Finder {
       odd.warn(
           "DNS does not know the name",
           settings.name(),
-          "nobody is up yet, or it is not written in full: search domains are not tried");
+          "no node is up yet, or the name is not fully qualified: search domains are not used");
       return List.of();
     } catch (NamingException e) {
       throw new IOException(
-          "DNS has no answer for "
-              + settings.type()
-              + " records of "
-              + settings.name()
-              + ": "
-              + reason(e),
+          "DNS has no answer for %s records of %s: %s"
+              .formatted(settings.type(), settings.name(), reason(e)),
           e);
     }
   }

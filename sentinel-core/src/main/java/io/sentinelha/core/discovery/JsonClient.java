@@ -47,7 +47,7 @@ final class JsonClient {
     try {
       return HttpRequest.newBuilder(URI.create(address)).header("Accept", "application/json");
     } catch (IllegalArgumentException e) {
-      throw new IOException("this is no address of a server: " + e.getMessage(), e);
+      throw new IOException("invalid server address: " + e.getMessage(), e);
     }
   }
 
@@ -90,7 +90,8 @@ final class JsonClient {
       return JSON.readTree(answer.body());
     } catch (JsonProcessingException e) {
       if (answer.statusCode() / 100 == 2) {
-        throw new IOException("the answer is no JSON, or cut off: " + e.getOriginalMessage(), e);
+        throw new IOException(
+            "the response is invalid or truncated JSON: " + e.getOriginalMessage(), e);
       }
       return JSON.missingNode();
     }

@@ -48,12 +48,8 @@ final class KubernetesFinder implements Finder {
       return sieve.names(addresses(ask()), this::name);
     } catch (IOException e) {
       throw new IOException(
-          "Kubernetes does not tell the endpoints of "
-              + service()
-              + " ("
-              + endpoints
-              + "): "
-              + e.getMessage(),
+          "cannot get the Kubernetes endpoints of %s (%s): %s"
+              .formatted(service(), endpoints, e.getMessage()),
           e);
     }
   }
@@ -64,7 +60,7 @@ final class KubernetesFinder implements Finder {
 
   private JsonNode ask() throws IOException {
     if (!endpoints.toLowerCase(Locale.ROOT).startsWith("https:") && !settings.insecure()) {
-      throw new IOException("the token is sent by https alone, unless insecure is allowed");
+      throw new IOException("the API server must use https, unless insecure is allowed");
     }
 
     JsonClient.Answer answer =
@@ -76,7 +72,7 @@ final class KubernetesFinder implements Finder {
       throw new IOException(reason(answer));
     }
     if (!answer.json().path("kind").asText().equals("Endpoints")) {
-      throw new IOException("the answer is no Endpoints object: is this the API server?");
+      throw new IOException("the response is not an Endpoints object: is this the API server?");
     }
     return answer.json();
   }
@@ -85,7 +81,7 @@ final class KubernetesFinder implements Finder {
     String hint =
         switch (answer.status()) {
           case 401 -> "the service account's token is not accepted";
-          case 403 -> "the service account may not get endpoints: give it a role that may";
+          case 403 -> "the service account may not get endpoints: grant that in a Role";
           case 404 -> "there is no such service in that namespace";
           default -> "the API server failed";
         };
@@ -108,7 +104,7 @@ final class KubernetesFinder implements Finder {
           "no pods found",
           service(),
           someAreNotReady
-              ? "none is ready: let the service publish addresses that are not, or look for them"
+              ? "no pod is ready: set publishNotReadyAddresses, or discover not-ready pods too"
               : "the service selects no pods");
     }
     return all;
@@ -131,7 +127,7 @@ final class KubernetesFinder implements Finder {
       throw new IllegalArgumentException(
           "'"
               + host
-              + "' is no full host name: set the suffix, usually pod.cluster.local or"
+              + "' is not a full host name: set the suffix, usually pod.cluster.local or"
               + " svc.cluster.local");
     }
     return host + "." + service + settings.namespace() + "." + settings.suffix();

@@ -95,7 +95,7 @@ final class MulticastFinder implements Finder {
       Thread.currentThread().interrupt();
       throw (IOException) new InterruptedIOException("interrupted").initCause(e);
     } catch (IOException e) {
-      throw new IOException("nobody can be called by multicast: " + e.getMessage(), e);
+      throw new IOException("cannot send a multicast query: " + e.getMessage(), e);
     } finally {
       search = null;
     }
@@ -111,7 +111,9 @@ final class MulticastFinder implements Finder {
         isDeaf = false;
       } catch (IOException e) {
         if (!isDeaf && closed.getCount() > 0) {
-          log.atWarn().addKeyValue("reason", e.getMessage()).log("no multicast for now");
+          log.atWarn()
+              .addKeyValue("reason", e.getMessage())
+              .log("cannot receive multicast; retrying");
         }
         isDeaf = true;
         pause();
@@ -123,7 +125,7 @@ final class MulticastFinder implements Finder {
     try {
       closed.await(timing.look.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts this thread", e);
+      throw new IllegalStateException("the multicast thread was interrupted", e);
     }
   }
 
@@ -163,7 +165,7 @@ final class MulticastFinder implements Finder {
     try {
       group.close();
     } catch (IOException e) {
-      log.atDebug().addKeyValue("reason", e.getMessage()).log("the multicast socket is not closed");
+      log.atDebug().addKeyValue("reason", e.getMessage()).log("cannot close the multicast socket");
     }
   }
 }

@@ -146,7 +146,7 @@ final class MulticastGroup implements Closeable {
     }
     NetworkInterface network = NetworkInterface.getByInetAddress(address);
     if (network == null) {
-      throw new IOException("no network of this host has the address " + address.getHostAddress());
+      throw new IOException("no local interface has the address " + address.getHostAddress());
     }
     return network;
   }
@@ -157,7 +157,7 @@ final class MulticastGroup implements Closeable {
       probe.connect(new InetSocketAddress(group, settings.ports().get(0)));
       return ((InetSocketAddress) probe.getLocalAddress()).getAddress();
     } catch (SocketException e) {
-      throw new IOException("no network leads to the group: " + e.getMessage(), e);
+      throw new IOException("no route to the multicast group: " + e.getMessage(), e);
     }
   }
 

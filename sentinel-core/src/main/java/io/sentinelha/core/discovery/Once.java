@@ -24,7 +24,7 @@ final class Once {
     if (told.size() < MOST && told.add(what + '\n' + about + '\n' + why)) {
       log.atWarn().addKeyValue("what", about).addKeyValue("reason", why).log(what);
       if (told.size() == MOST) {
-        log.warn("no more such lines until the next start: there are too many");
+        log.warn("too many discovery warnings; further ones are suppressed until a restart");
       }
     }
   }

@@ -79,7 +79,9 @@ final class Registration {
       refresh();
     } catch (IOException e) {
       if (!failedBefore) {
-        log.atWarn().addKeyValue("reason", e.getMessage()).log("the registration is not refreshed");
+        log.atWarn()
+            .addKeyValue("reason", e.getMessage())
+            .log("cannot refresh the etcd registration; retrying");
       }
     }
   }
@@ -101,7 +103,7 @@ final class Registration {
     } catch (IOException e) {
       log.atWarn()
           .addKeyValue("reason", e.getMessage())
-          .log("the registration is not removed and ends by itself");
+          .log("cannot remove the etcd registration; it will expire");
     }
   }
 

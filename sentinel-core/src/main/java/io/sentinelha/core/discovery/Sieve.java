@@ -27,18 +27,19 @@ final class Sieve {
     String objection = "";
     for (T entry : entries) {
       if (names.size() == MOST_NAMES) {
-        odd.warn("too many names found", "the answer", "only " + MOST_NAMES + " are looked at");
+        odd.warn("too many names found", "the answer", "only " + MOST_NAMES + " are used");
         break;
       }
       try {
         names.add(naming.apply(entry));
       } catch (IllegalArgumentException e) {
         objection = String.valueOf(e.getMessage());
-        odd.warn("what was found is no name of a node and is left out", "" + entry, objection);
+        odd.warn(
+            "ignoring a discovered entry that is not a valid node name", "" + entry, objection);
       }
     }
     if (names.isEmpty() && !objection.isEmpty()) {
-      throw new IOException("nothing that was found is the name of a node: " + objection);
+      throw new IOException("no discovered entry is a valid node name: " + objection);
     }
     return List.copyOf(names);
   }

@@ -200,7 +200,7 @@ final class Conversation {
     } catch (SocketException e) {
       log.atWarn()
           .addKeyValue("address", order.address())
-          .log("no local address: {}", e.getMessage());
+          .log("cannot determine the local address: {}", e.getMessage());
       return host.indexOf(':') >= 0 ? "::1" : "127.0.0.1";
     }
   }

@@ -142,7 +142,7 @@ public final class LettuceLinks implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException | ExecutionException | TimeoutException e) {
-      log.atDebug().setCause(e).log("no warm-up, the first connections may come late");
+      log.atDebug().setCause(e).log("warm-up failed; the first connections may be slow");
     }
   }
 

@@ -136,6 +136,6 @@ final class Objections {
     if (!command.isEmpty()) {
       line = line.addKeyValue("to", command);
     }
-    line.log("-link-refused: the node does not let this supervisor in, or does not serve");
+    line.log("-link-refused: the node rejects this supervisor's connection, login or command");
   }
 }

@@ -30,7 +30,8 @@ final class RightsCheck {
                 .filter(
                     error -> error.startsWith("NOPERM") || error.startsWith("ERR unknown command"))
                 .ifPresent(
-                    error -> refused.accept("it refuses SLAVEOF, which must follow: " + error)),
+                    error ->
+                        refused.accept("it refuses SLAVEOF, so it cannot be demoted: " + error)),
         "SLAVEOF",
         NOTHING,
         NOTHING);

@@ -39,11 +39,8 @@ public final class ClusterFile {
       return Optional.of(Json.MAPPER.treeToValue(root.path("state"), Saved.class));
     } catch (IOException e) {
       throw new IOException(
-          "the file of the cluster's members ("
-              + file.name()
-              + ") is damaged: "
-              + e.getMessage()
-              + "; restore it, or delete it and join the cluster anew under the same name",
+          "the cluster file (%s) is damaged: %s".formatted(file.name(), e.getMessage())
+              + "; restore it, or delete it and join the cluster again under the same name",
           e);
     }
   }

@@ -33,7 +33,7 @@ final class Post {
     byte[] message = write(letter);
     if (message.length > Bus.LONGEST_MESSAGE) {
       log.error(
-          "{} cannot be told of the cluster's masters: they take {} bytes, and {} are the most",
+          "Cannot send the cluster's masters to {}: {} bytes exceed the limit of {}",
           to,
           message.length,
           Bus.LONGEST_MESSAGE);
@@ -57,7 +57,7 @@ final class Post {
     try {
       return Json.MAPPER.writeValueAsBytes(letter);
     } catch (IOException e) {
-      throw new IllegalStateException("values are always JSON", e);
+      throw new IllegalStateException("cannot encode a cluster message", e);
     }
   }
 
@@ -67,7 +67,7 @@ final class Post {
       return Optional.of(Json.MAPPER.readValue(message, Letter.class))
           .filter(letter -> letter.from().name().equals(from));
     } catch (IOException | IllegalArgumentException e) {
-      log.warn("{} said something about the cluster that makes no sense: {}", from, e.toString());
+      log.warn("Ignoring a malformed cluster message from {}: {}", from, e.toString());
       return Optional.empty();
     }
   }

@@ -57,7 +57,7 @@ final class Seeker implements AutoCloseable {
       if (now.isEmpty()) {
         log.info("Discovery works again: {} found", names.size());
       } else {
-        log.warn("Other supervisors cannot be discovered, which is tried on: {}", now);
+        log.warn("Discovery of other supervisors failed and will be retried: {}", now);
       }
     }
     found.accept(names);

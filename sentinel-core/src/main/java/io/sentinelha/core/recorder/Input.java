@@ -73,7 +73,8 @@ final class Input {
   int length() {
     long length = count();
     if (length < 0 || length > remaining()) {
-      throw new BadRecording("a length of " + length + " where " + remaining() + " bytes are left");
+      throw new BadRecording(
+          "length " + length + " exceeds the remaining " + remaining() + " bytes");
     }
     return (int) length;
   }
@@ -82,7 +83,7 @@ final class Input {
   int index(int bound) {
     long value = count();
     if (value < 0 || value >= bound) {
-      throw new BadRecording("number " + value + " of " + bound);
+      throw new BadRecording("index " + value + " is not below " + bound);
     }
     return (int) value;
   }

@@ -56,7 +56,7 @@ final class RecordCodec {
     try {
       return constructor.newInstance(values);
     } catch (InvocationTargetException e) {
-      throw new BadRecording("no possible " + type.getSimpleName() + ": " + e.getCause(), e);
+      throw new BadRecording("invalid " + type.getSimpleName() + ": " + e.getCause(), e);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot make a " + type, e);
     }

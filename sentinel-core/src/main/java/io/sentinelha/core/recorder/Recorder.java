@@ -193,7 +193,7 @@ public final class Recorder implements AutoCloseable {
       throw new IllegalStateException(
           "--record-max-megabytes "
               + settings.maxMegabytes()
-              + " is too small for so many masters; take at least "
+              + " is too small for this many masters; use at least "
               + needed);
     }
     recording = spool.offer(new Spool.Part(true, frame.copy()));
@@ -279,7 +279,7 @@ public final class Recorder implements AutoCloseable {
     recording = false;
     broken = true;
     spool.close();
-    log.atError().setCause(error).log("the recorder has stopped, the supervisor goes on");
+    log.atError().setCause(error).log("the recorder has stopped; the supervisor keeps running");
   }
 
   /** Flushes and stops; waits at most half a second. */

@@ -27,7 +27,7 @@ final class References {
   Object find(Class<?> type, long name) {
     Object found = of(type).find().apply(name);
     if (found == null) {
-      throw new BadRecording("nothing of the name " + name + " is in " + type.getSimpleName());
+      throw new BadRecording("no " + type.getSimpleName() + " has the id " + name);
     }
     return found;
   }

@@ -108,7 +108,7 @@ public final class Replay {
       try {
         segment(file);
       } catch (NoSuchFileException e) {
-        notes.add(name(file) + ": was removed meanwhile, as the oldest");
+        notes.add(name(file) + ": was deleted by the recorder during the replay");
         before = Optional.empty();
       } catch (IOException e) {
         problems.add(name(file) + ": " + Unreadable.why(e));
@@ -121,7 +121,7 @@ public final class Replay {
     List<Path> all = Unreadable.list(folder);
     if (all.isEmpty()) {
       throw new IOException(
-          folder + ": there is no segment-*.rec in it; name the folder given to --record");
+          folder + ": there is no segment-*.rec in it; name the directory given to --record");
     }
     if (from.isEmpty()) {
       return all;
@@ -133,12 +133,8 @@ public final class Replay {
       }
     }
     throw new IOException(
-        "there is no segment "
-            + from.get()
-            + "; the first is "
-            + name(all.get(0))
-            + ", the last "
-            + name(all.get(all.size() - 1)));
+        "there is no segment %s; the first is %s, the last %s"
+            .formatted(from.get(), name(all.get(0)), name(all.get(all.size() - 1))));
   }
 
   private static String name(Path file) {
@@ -235,7 +231,7 @@ public final class Replay {
     }
     if (before.isEmpty()) {
       if (header.index() > 0) {
-        notes.add(name + ": what was before it is not read; it begins with the state of then");
+        notes.add(name + ": earlier segments are not read; starting from its checkpoint");
       }
       return;
     }
@@ -245,7 +241,7 @@ public final class Replay {
       unended = Optional.empty();
     } else {
       noteUnended();
-      notes.add(name + ": the process was started again");
+      notes.add(name + ": the process was restarted");
     }
     // A process run starts with event 0, but its first segments may be deleted or unreadable.
     long missing = header.ordinal() - header.dropped() - (sameLife ? arrival.ordinal : 0);
@@ -284,7 +280,7 @@ public final class Replay {
           name,
           0,
           header.timeAfter(0),
-          "the state recorded here is not the one that the replay arrived at");
+          "the replayed state differs from this segment's checkpoint");
     }
   }
 
@@ -340,10 +336,10 @@ public final class Replay {
       effects = engine.step(header.monotonicMillis() + entry.elapsed(), event);
     } catch (RuntimeException | AssertionError e) {
       if (entry.kind() == Format.BROKEN) {
-        notes.add(name + ", " + when + ": the process ended in an impossible state: " + e);
+        notes.add(name + ", " + when + ": the engine failed here, as recorded: " + e);
         return true;
       }
-      differ(name, entry.offset(), when, "the engine now breaks on " + event + ": " + e);
+      differ(name, entry.offset(), when, "the engine now fails on " + event + ": " + e);
       return false;
     }
     for (Notice notice : Recorder.notices(effects)) {
@@ -392,7 +388,7 @@ public final class Replay {
             notes.add(
                 name
                     + ": the recording ends without an end mark; the process or the recorder was"
-                    + " stopped at once, and what happened in its last moments is not recorded"));
+                    + " stopped abruptly, so its last events are not recorded"));
     unended = Optional.empty();
   }
 }

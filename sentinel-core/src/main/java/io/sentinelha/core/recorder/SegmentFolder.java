@@ -62,10 +62,8 @@ final class SegmentFolder implements AutoCloseable {
       return made;
     } catch (FileSystemException e) {
       throw new IOException(
-          folder
-              + ": cannot be recorded into ("
-              + reason(e)
-              + "); --record needs a folder that this user can write, or can make",
+          "%s: cannot record there (%s); --record needs a directory that this user can write or create"
+              .formatted(folder, reason(e)),
           e);
     }
   }
@@ -75,7 +73,7 @@ final class SegmentFolder implements AutoCloseable {
       try {
         Files.createDirectories(folder, mode(folder, "rwx------"));
       } catch (FileAlreadyExistsException e) {
-        throw new FileSystemException(folder.toString(), null, "is not a folder");
+        throw new FileSystemException(folder.toString(), null, "is not a directory");
       }
     }
   }
@@ -89,7 +87,7 @@ final class SegmentFolder implements AutoCloseable {
     if (!tryLock(channel)) {
       channel.close();
       throw new IOException(
-          file.getParent() + ": another supervisor records into it; give each a folder of its own");
+          file.getParent() + ": another supervisor records into it; give each its own directory");
     }
     return channel;
   }

@@ -69,7 +69,7 @@ final class SegmentReader {
         return Optional.empty();
       }
       if (bytes[at] != Format.MAGIC.get(i)) {
-        damaged("this is no recording");
+        damaged("this is not a recording");
         return Optional.empty();
       }
       at++;
@@ -136,7 +136,7 @@ final class SegmentReader {
       return new Entry<>(bodyAt, kind, elapsed, 0, Optional.empty(), List.of(), in.count());
     }
     if (kind != Format.QUIET && kind != Format.STEP && kind != Format.BROKEN) {
-      throw new BadRecording("no record has the kind " + kind);
+      throw new BadRecording("unknown record kind " + kind);
     }
     elapsed += in.count();
     int hash = kind == Format.STEP ? in.fixed() : 0;
@@ -206,7 +206,7 @@ final class SegmentReader {
         break;
       }
       if (shift > Integer.SIZE) {
-        return damaged("no record is that long");
+        return damaged("the record length is invalid");
       }
     }
     if (length == 0) {
@@ -241,26 +241,16 @@ final class SegmentReader {
   private Optional<Integer> torn() {
     tail = Tail.TORN;
     problem =
-        name()
-            + ", offset "
-            + at
-            + ": the last "
-            + (bytes.length - at)
-            + " bytes are no whole record; the process or the machine ended while they were written";
+        "%s, offset %s: the last %s bytes are an incomplete record"
+                .formatted(name(), at, bytes.length - at)
+            + "; the process or the machine stopped while writing it";
     return Optional.empty();
   }
 
   private Optional<Integer> damaged(String what) {
     tail = Tail.DAMAGED;
     problem =
-        name()
-            + ", offset "
-            + at
-            + ": "
-            + what
-            + "; "
-            + (bytes.length - at)
-            + " bytes are passed over";
+        "%s, offset %s: %s; %s bytes are skipped".formatted(name(), at, what, bytes.length - at);
     return Optional.empty();
   }
 

@@ -40,8 +40,8 @@ final class SegmentWriter {
           .addKeyValue("file", folder.file())
           .addKeyValue("reason", e.getMessage())
           .log(
-              "the recorder has stopped, the supervisor goes on; make room on the disk or mend the"
-                  + " folder, then restart the supervisor to record again");
+              "the recorder has stopped; the supervisor keeps running. Free disk space or fix the"
+                  + " directory, then restart the supervisor to record again");
     } finally {
       spool.close();
     }

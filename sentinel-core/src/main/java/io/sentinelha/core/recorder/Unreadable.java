@@ -15,7 +15,7 @@ import java.util.List;
 /** Lists and reads segment files, with error messages that name the remedy. */
 final class Unreadable {
 
-  private static final String NAME_THE_FOLDER = "name the folder given to --record";
+  private static final String NAME_THE_FOLDER = "name the directory given to --record";
 
   private Unreadable() {}
 
@@ -24,9 +24,9 @@ final class Unreadable {
     try {
       return SegmentFolder.list(folder);
     } catch (NoSuchFileException e) {
-      throw new IOException(folder + ": there is no such folder; " + NAME_THE_FOLDER, e);
+      throw new IOException(folder + ": there is no such directory; " + NAME_THE_FOLDER, e);
     } catch (NotDirectoryException e) {
-      throw new IOException(folder + ": is not a folder; " + NAME_THE_FOLDER, e);
+      throw new IOException(folder + ": is not a directory; " + NAME_THE_FOLDER, e);
     } catch (UncheckedIOException e) {
       throw new IOException(folder + ": " + why(requireNonNull(e.getCause())), e);
     } catch (IOException e) {
@@ -37,7 +37,7 @@ final class Unreadable {
   static byte[] bytes(Path file) throws IOException {
     if (Files.isDirectory(file)) {
       // The operating system's message for this varies, and may not name the file.
-      throw new FileSystemException(file.toString(), null, "it is a folder, not a segment");
+      throw new FileSystemException(file.toString(), null, "it is a directory, not a segment");
     }
     return Files.readAllBytes(file);
   }
@@ -51,6 +51,6 @@ final class Unreadable {
         e instanceof FileSystemException f
             ? SegmentFolder.reason(f)
             : String.valueOf(e.getMessage());
-    return "cannot be read: " + reason + "; take it out of the folder, or mend it and replay again";
+    return "cannot be read: " + reason + "; move it away or fix it, and replay again";
   }
 }

@@ -82,9 +82,9 @@ final class AddressCheck {
     } catch (ConnectException e) {
       unreachableAt(new Endpoint(host, at));
       log.warn(
-          "Others are told that this supervisor is at {}, and nobody listens there: they cannot"
-              + " reach it. Correct 'sentinel announce-ip' and 'sentinel announce-port', or see"
-              + " that connections to there are led here",
+          "This supervisor announces {}, but connections to that address are refused, so peers"
+              + " cannot reach it. Correct 'sentinel announce-ip' and 'sentinel announce-port', or"
+              + " forward that address to this supervisor",
           new Endpoint(host, at));
     } catch (IOException e) {
       log.debug("the announced address could not be tried: {}", e.toString());
@@ -106,7 +106,7 @@ final class AddressCheck {
       if (!reachable && !isAnnounced.getAsBoolean() && told.add(host)) {
         unreachableAt(new Endpoint(host, port));
         log.warn(
-            "Others are told that this supervisor is at {}, but it listens only at {}: they"
+            "This supervisor announces {}, but it listens only at {}, so peers"
                 + " cannot reach it. Add {} to 'bind', or set 'sentinel announce-ip'",
             new Endpoint(host, port),
             String.join(" ", listening),
@@ -120,7 +120,7 @@ final class AddressCheck {
         Optional.of(
             Finding.warning(
                 "announce",
-                "tells others that it is at " + announced + ", where it does not listen",
+                "announces " + announced + ", where it does not listen",
                 "make 'bind', 'sentinel announce-ip' and 'sentinel announce-port' agree"));
   }
 

@@ -153,7 +153,7 @@ final class EngineLoop {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | AssertionError e) {
       // An invariant is broken. Continuing could violate a guarantee, so the process exits.
-      log.atError().setCause(e).log("the engine found itself in an impossible state");
+      log.atError().setCause(e).log("internal error in the engine; the supervisor exits");
       onFatal.accept(e);
     }
   }

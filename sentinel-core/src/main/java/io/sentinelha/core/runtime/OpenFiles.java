@@ -26,7 +26,7 @@ final class OpenFiles {
     long allowed = clients(wanted, primaries, limit());
     if (allowed < wanted) {
       log.warn(
-          "maxclients is {} instead of {}: no more files can be open; raise ulimit -n",
+          "maxclients is {} instead of {}: the open file limit is too low; raise ulimit -n",
           allowed,
           wanted);
     }

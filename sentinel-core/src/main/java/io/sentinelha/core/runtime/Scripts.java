@@ -86,7 +86,7 @@ final class Scripts implements AutoCloseable {
     try {
       thread.execute(task);
     } catch (RejectedExecutionException e) {
-      log.atDebug().setCause(e).log("no script is started any more");
+      log.atDebug().setCause(e).log("shutting down; no more scripts are started");
     }
   }
 
@@ -143,7 +143,7 @@ final class Scripts implements AutoCloseable {
         String.valueOf(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
     if (!reason.equals(failures.put(path, reason))) {
       log.warn(
-          "cannot start {} in {}: {}; are both there, and the interpreter in its first line?",
+          "cannot start {} in {}: {}; check that both exist, and the interpreter in its first line",
           path,
           directory,
           reason);
@@ -177,7 +177,7 @@ final class Scripts implements AutoCloseable {
     if (count <= MOST_LINES) {
       log.info("{}: {}", name, line);
     } else if (count == MOST_LINES + 1) {
-      log.info("{}: says more than {} lines, the rest is left out", name, MOST_LINES);
+      log.info("{}: printed more than {} lines; the rest is not logged", name, MOST_LINES);
     }
   }
 

@@ -50,7 +50,7 @@ final class SelfCheck {
             found.add(
                 Finding.warning(
                     "same-id",
-                    "has heard " + other + " use its id: both count as one",
+                    "has the same id as " + other + ": both count as one",
                     "if the file is a copy, delete 'sentinel myid' in one; if both run on one file, give each its own; then restart both")));
     addresses(view)
         .filter(refusals::containsKey)
@@ -84,7 +84,7 @@ final class SelfCheck {
           Finding.advice(
               "disk",
               "has only " + (room >> 20) + " MB left for its state",
-              "make room: it cannot vote without saving"));
+              "free disk space: it cannot vote without saving"));
     }
     if (isSwapped()) {
       found.add(
@@ -117,16 +117,16 @@ final class SelfCheck {
 
   static String remedy(String refusal) {
     if (refusal.contains("MISCONF")) {
-      return "it cannot write its files: see its log, and make room on its disk";
+      return "it cannot write its files: see its log, and free space on its disk";
     }
     if (refusal.contains("BUSY")) {
       return "a script keeps it busy: wait, or end it with SCRIPT KILL";
     }
     if (refusal.contains("unknown command")) {
-      return "if the command is renamed there, say so with 'sentinel rename-command'";
+      return "if the command is renamed there, configure that with 'sentinel rename-command'";
     }
     return refusal.contains("DENIED")
         ? "it is in protected mode: give it a password, or set protected-mode no"
-        : "correct auth-user, auth-pass or sentinel-pass, or give the user that right";
+        : "correct auth-user, auth-pass or sentinel-pass, or grant the user that permission";
   }
 }

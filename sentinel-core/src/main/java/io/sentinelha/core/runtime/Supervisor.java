@@ -382,7 +382,7 @@ public final class Supervisor implements AutoCloseable {
       recorder.ifPresent(Recorder::close); // The exit skips the normal shutdown.
       owner.exit().accept(exit.status());
     } else {
-      throw new AssertionError("no performer for " + effect);
+      throw new AssertionError("no handler for " + effect);
     }
   }
 

@@ -67,7 +67,7 @@ final class EncryptedTest {
       assertThat(a.awaitReason())
           .startsWith("127.0.0.1:" + b.name().port() + ": TLS failed (")
           .endsWith(
-              "check that both use TLS, and that each trusts who signed the other's certificate");
+              "check that both use TLS, and that each trusts the other's certificate authority");
       assertThat(b.heard).isEmpty();
     }
   }

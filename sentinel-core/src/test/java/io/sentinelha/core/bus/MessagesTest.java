@@ -86,7 +86,7 @@ final class MessagesTest {
       assertThat(Arrays.equals(heard.get(), message)).isTrue();
       assertThatIllegalArgumentException()
           .isThrownBy(() -> a.bus.send(b.name(), new byte[Bus.LONGEST_MESSAGE + 1]))
-          .withMessage("a message of 16777217 bytes; 16777216 are the most");
+          .withMessage("a message of 16777217 bytes exceeds the limit of 16777216");
       assertThat(there.refused()).isZero();
     }
   }

@@ -47,14 +47,14 @@ final class UnreachableTest {
                     .formatted(nobody.port())
                 + " is "
                 + nobody
-                + ", for the port follows from the name");
+                + ", which determines the port");
   }
 
   @Test
   void m3TheNameLeadsNowhere() throws IOException {
     String host = "x".repeat(64) + ".invalid"; // Too long for a DNS to be asked.
     assertThat(reason(Station.named("a"), new NodeName("b2", host, 0)))
-        .startsWith(host + ":4372: the host name leads nowhere: check the part of b2@" + host);
+        .startsWith(host + ":4372: cannot resolve the host name: check the host in b2@" + host);
   }
 
   @Test
@@ -62,7 +62,7 @@ final class UnreachableTest {
     try (Station b = Station.named("b").secret("open").start()) {
       assertThat(reason(Station.named("a"), b.name()))
           .isEqualTo(
-              "127.0.0.1:%d refuses us: the secrets differ, set the same cluster.secret on"
+              "127.0.0.1:%d rejects this node because the secrets differ: set the same cluster.secret on"
                       .formatted(b.name().port())
                   + " both nodes");
       await().atMost(Station.PATIENCE).until(() -> b.bus.refused() > 0);
@@ -85,7 +85,7 @@ final class UnreachableTest {
     try (Station b = Station.named("b").start()) {
       NodeName wrong = new NodeName("c", "127.0.0.1", b.name().port());
       assertThat(reason(Station.named("a"), wrong))
-          .endsWith("is called " + b.name() + ", not " + wrong + ": use the name that it has");
+          .endsWith("is called " + b.name() + ", not " + wrong + ": use its actual node.name");
     }
   }
 
@@ -119,7 +119,8 @@ final class UnreachableTest {
               reason(
                   Station.named("a").limits(HURRIED),
                   new NodeName("b", "127.0.0.1", mute.getLocalPort())))
-          .contains(":" + mute.getLocalPort() + " accepts connections and says nothing for 900 ms");
+          .contains(
+              ":" + mute.getLocalPort() + " accepts connections but does not reply within 900 ms");
     }
   }
 
@@ -167,8 +168,8 @@ final class UnreachableTest {
   void n1ANumberThatIsTooHighForAPort() throws IOException {
     NodeName name = new NodeName("n65535", "127.0.0.1", 0);
     String why =
-        "n65535@127.0.0.1: 4370 and the number at the end of n65535 lead beyond the last port,"
-            + " 65535: take a smaller number, or name a port as in n65535@127.0.0.1:4370";
+        "n65535@127.0.0.1: 4370 plus the number at the end of n65535 is above the highest port,"
+            + " 65535: use a smaller number, or give a port as in n65535@127.0.0.1:4370";
     assertThat(reason(Station.named("a"), name)).isEqualTo(why);
     assertThatIOException()
         .isThrownBy(() -> computed(name.name(), BusPorts.DEFAULT).start())
@@ -184,9 +185,9 @@ final class UnreachableTest {
       assertThatIOException()
           .isThrownBy(() -> computed("other-1", ports).start())
           .withMessage(
-              "port %d is in use: the name other-1@127.0.0.1 leads there (%d and the number at the"
+              "cluster bus port %d of other-1@127.0.0.1 (%d plus the number at the"
                       .formatted(port, port - 1)
-                  + " end of other-1); stop the other program, or give this node another number");
+                  + " end of other-1) is in use: stop the other program, or change node.name");
     }
   }
 

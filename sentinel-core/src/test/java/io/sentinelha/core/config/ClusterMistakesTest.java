@@ -113,8 +113,8 @@ class ClusterMistakesTest {
       value = {
         "sup1; it has no '@': expected Name@Host, got 'sup1'",
         "sup1@host; 'host'",
-        "s.up@10.0.0.1; letters, digits, '_' and '-' only: 's.up'",
-        "sup1@10.0.0.1:99999; no port: 99999",
+        "s.up@10.0.0.1; only letters, digits, '_' and '-': 's.up'",
+        "sup1@10.0.0.1:99999; invalid port: 99999",
         "sup1@10.0.0.300; must have an IP address or a full host name after the '@'",
       })
   void n5ANameThatOthersCannotUseIsRefused(String name, String rule) {

@@ -165,7 +165,7 @@ final class DnsFinderTest {
   void whatIsNoDnsNameIsAskedOfNobody() {
     assertThatThrownBy(() -> find("ldap://127.0.0.1/x", RecordType.A))
         .isInstanceOf(IOException.class)
-        .hasMessage("'ldap://127.0.0.1/x' is no DNS name");
+        .hasMessage("'ldap://127.0.0.1/x' is not a valid DNS name");
   }
 
   @Test

@@ -148,7 +148,7 @@ final class KubernetesFinderTest {
     body = PODS.replace("\"addresses\"", "\"somethingNew\"");
     try (LogLines log = new LogLines()) {
       assertThat(finder().find()).isEmpty();
-      assertThat(log.all()).singleElement().asString().contains("none is ready");
+      assertThat(log.all()).singleElement().asString().contains("no pod is ready");
     }
     assertThat(finder("https", AddressType.IP, "", true, false).find())
         .hasToString("[app@10.0.0.3]");
@@ -174,11 +174,11 @@ final class KubernetesFinderTest {
   void k3WhatIsNoAnswerHasItsReasonToo() {
     KubernetesFinder finder = finder();
     body = PODS.substring(0, 200);
-    assertFails(finder, "cut off");
+    assertFails(finder, "truncated JSON");
     body = "{}";
-    assertFails(finder, "no Endpoints object");
+    assertFails(finder, "not an Endpoints object");
     body = "";
-    assertFails(finder, "no Endpoints object");
+    assertFails(finder, "not an Endpoints object");
     body = " ".repeat(BoundedBody.MOST_BYTES + 1);
     assertFails(finder, "longer than 1 MiB");
     hangs = true;
@@ -191,7 +191,7 @@ final class KubernetesFinderTest {
   private static void assertFails(Finder finder, String reason) {
     assertThatThrownBy(finder::find)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("the endpoints of prod/sup")
+        .hasMessageContaining("Kubernetes endpoints of prod/sup")
         .hasMessageContaining(reason);
   }
 
@@ -236,7 +236,7 @@ final class KubernetesFinderTest {
     Files.copy(certificate.certificate(), account.resolve("ca.crt"));
     assertThat(finder.find()).hasSize(2);
     asked = "";
-    assertFails(finder("http", AddressType.IP, "", false, false), "https alone");
+    assertFails(finder("http", AddressType.IP, "", false, false), "must use https");
     assertThat(asked).isEmpty();
   }
 }

@@ -189,7 +189,6 @@ final class MulticastFinderTest {
     assertThatThrownBy(start(Clusters.node("s1@10.0.0.1", elsewhere))::find)
         .isInstanceOf(IOException.class)
         .hasMessage(
-            "nobody can be called by multicast: no network of this host has the address"
-                + " 192.0.2.77");
+            "cannot send a multicast query: no local interface has the address" + " 192.0.2.77");
   }
 }

@@ -64,7 +64,7 @@ final class DamageTest {
     assertThat(replay())
         .satisfies(r -> assertThat(r.isFaithful()).isTrue())
         .satisfies(
-            r -> assertThat(r.notes()).singleElement().asString().contains("no whole record"))
+            r -> assertThat(r.notes()).singleElement().asString().contains("an incomplete record"))
         .satisfies(r -> assertThat(r.events()).isEqualTo(events));
   }
 
@@ -123,7 +123,7 @@ final class DamageTest {
         .singleElement()
         .asString()
         .matches("segment-00000003.rec: [1-9]\\d+ events before it are missing; a segment .*");
-    assertThat(report.notes()).anyMatch(note -> note.contains("the process was started again"));
+    assertThat(report.notes()).anyMatch(note -> note.contains("the process was restarted"));
     assertThat(report.difference()).isEmpty();
   }
 
@@ -152,8 +152,8 @@ final class DamageTest {
     assertThat(report.segments()).isEqualTo(3);
     assertThat(report.problems()).hasSize(2);
     assertThat(report.problems().get(0))
-        .startsWith("segment-00000003.rec: cannot be read: it is a folder")
-        .contains("; take it out");
+        .startsWith("segment-00000003.rec: cannot be read: it is a directory")
+        .contains("; move it away");
     assertThat(report.problems().get(1)).startsWith("segment-00000004.rec: cannot be read: ");
   }
 
@@ -172,7 +172,7 @@ final class DamageTest {
         .hasMessageContaining("--record");
     Path none = folder.resolve("none");
     assertThatThrownBy(() -> Replay.run(none, Optional.empty(), "1.2.3", Replay.Listener.NONE))
-        .hasMessage(none + ": there is no such folder; name the folder given to --record");
+        .hasMessage(none + ": there is no such directory; name the directory given to --record");
     record(10);
     assertThatThrownBy(() -> Replay.run(folder, Optional.of("9"), "1.2.3", Replay.Listener.NONE))
         .hasMessage(

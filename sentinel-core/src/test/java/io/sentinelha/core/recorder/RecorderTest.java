@@ -126,7 +126,7 @@ final class RecorderTest {
     }
     ReplayReport report = replay();
     assertThat(report.isFaithful()).isTrue();
-    assertThat(report.notes()).singleElement().asString().contains("started again");
+    assertThat(report.notes()).singleElement().asString().contains("restarted");
   }
 
   @Test
@@ -135,7 +135,7 @@ final class RecorderTest {
     assertThatThrownBy(() -> Flight.into(file))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(file.toString())
-        .hasMessageContaining("--record needs a folder");
+        .hasMessageContaining("--record needs a directory");
   }
 
   @Test

@@ -10,7 +10,7 @@ final class RemedyTest {
 
   @ParameterizedTest
   @CsvSource({
-    "MISCONF Errors writing to the AOF file: No space left on device, make room",
+    "MISCONF Errors writing to the AOF file: No space left on device, free space",
     "BUSY Redis is busy running a script, SCRIPT KILL",
     "ERR unknown command 'CONFIG', rename-command",
     "DENIED Redis is running in protected mode, protected-mode no",
