@@ -24,8 +24,8 @@ import io.sentinelha.quorum.roster.Change;
 import io.sentinelha.quorum.roster.Message;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.IOException;
-import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON mapping of {@code quorum.roster} values, for the cluster file and the bus. Keys are the
@@ -54,21 +54,29 @@ final class Json {
             .addMixIn(Epoch.class, AsNumber.class)
             .addMixIn(NodeName.class, AsText.class)
             .build();
-    register(mapper, Message.class);
-    register(mapper, Change.class);
+    // The names are part of the wire format and the cluster file.
+    mapper.registerSubtypes(
+        new NamedType(Message.Prepare.class, "prepare"),
+        new NamedType(Message.Promise.class, "promise"),
+        new NamedType(Message.Accept.class, "accept"),
+        new NamedType(Message.Accepted.class, "accepted"),
+        new NamedType(Message.Refused.class, "refused"),
+        new NamedType(Message.Agreed.class, "agreed"),
+        new NamedType(Message.Install.class, "install"),
+        new NamedType(Message.Beat.class, "beat"),
+        new NamedType(Message.Hail.class, "hail"),
+        new NamedType(Message.Present.class, "present"),
+        new NamedType(Message.Ask.class, "ask"),
+        new NamedType(Message.Welcome.class, "welcome"),
+        new NamedType(Message.Sorry.class, "sorry"),
+        new NamedType(Message.Ready.class, "ready"),
+        new NamedType(Change.Found.class, "found"),
+        new NamedType(Change.Add.class, "add"),
+        new NamedType(Change.Remove.class, "remove"),
+        new NamedType(Change.Count.class, "count"),
+        new NamedType(Change.Forget.class, "forget"),
+        new NamedType(Change.Share.class, "share"));
     return mapper;
-  }
-
-  /** Gives each kind the name of its record, in lower case. */
-  private static void register(JsonMapper mapper, Class<?> sealed) {
-    for (Class<?> kind : sealed.getPermittedSubclasses()) {
-      if (kind.isSealed()) {
-        register(mapper, kind);
-      } else {
-        String name = kind.getSimpleName().toLowerCase(Locale.ROOT);
-        mapper.registerSubtypes(new NamedType(kind, name));
-      }
-    }
   }
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
@@ -110,9 +118,9 @@ final class Json {
 
   private static final class ReadOptional extends JsonDeserializer<Optional<?>>
       implements ContextualDeserializer {
-    private final @org.jspecify.annotations.Nullable JavaType content;
+    private final @Nullable JavaType content;
 
-    ReadOptional(@org.jspecify.annotations.Nullable JavaType content) {
+    ReadOptional(@Nullable JavaType content) {
       this.content = content;
     }
 
