@@ -162,8 +162,9 @@ public final class ClusterNode {
     if (known == null) {
       if (beat.version() < ctx.roster().version()) { // The sender has missed its own removal.
         ctx.send(from.name(), new Message.Install(ctx.roster()));
-        // The sender joined during our downtime.
       } else if (beat.version() > ctx.roster().version()) {
+        // The sender joined while this node was down.
+
         ctx.send(from.name(), ownBeat());
       }
       return;

@@ -18,8 +18,7 @@ public enum Refusal {
   MIXED,
   /** Another operation is in progress. */
   BUSY,
-  /** This supervisor is not configured for a cluster. */
-  NO_CLUSTER,
+
   /** The command timed out, but may still take effect. */
   UNDECIDED
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.core.bus;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.quorum.roster.NodeName;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Runs the blocking address lookups of the bus on background threads, with a timeout. */
 final class Routes implements AutoCloseable {
@@ -30,14 +30,7 @@ final class Routes implements AutoCloseable {
   Routes(Finder finder, Duration limit) {
     this.finder = finder;
     this.limit = limit;
-    AtomicInteger made = new AtomicInteger();
-    this.threads =
-        Executors.newCachedThreadPool(
-            work -> {
-              Thread thread = new Thread(work, "bus-names-" + made.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.threads = Executors.newCachedThreadPool(new DefaultThreadFactory("bus-names", true));
   }
 
   CompletableFuture<List<Place>> find(NodeName node) {

@@ -11,7 +11,6 @@ import io.sentinelha.resp.Reply;
 import io.sentinelha.resp.server.Call;
 import io.sentinelha.resp.server.Deferred;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -88,13 +87,8 @@ final class ClusterCommands {
     } else if (outcome.refusal().get() == Refusal.IGNORED) {
       reply.simple("IGNORED");
     } else {
-      reply.error(code(outcome.refusal().get()) + " " + outcome.words());
+      reply.error(outcome.error().orElseThrow());
     }
-  }
-
-  /** The error code as one word, such as {@code NOQUORUM}. */
-  private static String code(Refusal refusal) {
-    return refusal.name().replace("_", "").toUpperCase(Locale.ROOT);
   }
 
   private static void status(Reply reply, ClusterStatus status) {

@@ -1,5 +1,6 @@
 package io.sentinelha.core.discovery;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -36,13 +37,7 @@ final class Registration {
     this.lease = lease;
     this.period = period;
     this.thread =
-        new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-              Thread made = new Thread(work, "registration");
-              made.setDaemon(true);
-              return made;
-            });
+        new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("registration", true));
     thread.setRemoveOnCancelPolicy(true);
   }
 

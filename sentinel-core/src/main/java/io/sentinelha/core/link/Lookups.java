@@ -1,5 +1,6 @@
 package io.sentinelha.core.link;
 
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sentinelha.core.engine.HostName;
 import io.sentinelha.core.engine.IpLiteral;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,15 +67,8 @@ final class Lookups implements AutoCloseable {
       BiConsumer<String, Optional<String>> news) {
     this.resolver = resolver;
     this.news = news;
-    AtomicInteger made = new AtomicInteger();
     this.threads =
-        Executors.newFixedThreadPool(
-            MOST_THREADS,
-            work -> {
-              Thread thread = new Thread(work, "names-" + made.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newFixedThreadPool(MOST_THREADS, new DefaultThreadFactory("names", true));
     remembered.forEach((name, address) -> name(name).address = Optional.of(address));
   }
 

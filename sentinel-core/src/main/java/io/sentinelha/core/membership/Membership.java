@@ -74,7 +74,13 @@ public final class Membership implements AutoCloseable {
   }
 
   /** The result of a command: an error code and message, or neither on success. */
-  public record Outcome(Optional<Refusal> refusal, String words) {}
+  public record Outcome(Optional<Refusal> refusal, String words) {
+
+    /** The error reply, which starts with a one-word code such as {@code NOQUORUM}. */
+    public Optional<String> error() {
+      return refusal.map(code -> code.name().replace("_", "") + " " + words);
+    }
+  }
 
   private record Held(long version, Output output) {}
 

@@ -44,7 +44,8 @@ final class ClusterOrders {
 
   /** Proposes a command to the cluster; false if the local engine must handle it instead. */
   boolean take(Event order, Consumer<Reply> then) {
-    Consumer<Membership.Outcome> done = outcome -> then.accept(reply(outcome));
+    Consumer<Membership.Outcome> done =
+        outcome -> then.accept(outcome.error().<Reply>map(Reply.Refused::new).orElse(Reply.OK));
     if (order instanceof Event.Monitor monitor && refusal(monitor, List.of()).isEmpty()) {
       membership.monitor(monitor, done);
       return true;
@@ -112,11 +113,5 @@ final class ClusterOrders {
         .map(effect -> ((Effect.Answer) effect).reply())
         .filter(Reply.Refused.class::isInstance)
         .findFirst();
-  }
-
-  private static Reply reply(Membership.Outcome outcome) {
-    Optional<String> refusal =
-        outcome.refusal().map(r -> r.name().replace("_", "") + " " + outcome.words());
-    return refusal.<Reply>map(Reply.Refused::new).orElse(Reply.OK);
   }
 }
