@@ -55,6 +55,9 @@ final class JsonTest {
         new Message.Accepted(2, FIRST),
         new Message.Refused(2, FIRST, Attempt.NONE, 1),
         new Message.Agreed(2, new Change.Add(ONE), Epoch.ZERO),
+        new Message.Agreed(1, new Change.Found("c", List.of(ONE), new TreeMap<>()), Epoch.ZERO),
+        new Message.Agreed(2, new Change.Count(TWO.id()), Epoch.ZERO),
+        new Message.Agreed(2, new Change.Forget(TWO.id()), Epoch.ZERO),
         new Message.Install(ROSTER),
         new Message.Beat(1, "10.0.0.1", 26_379, Map.of(TWO.id(), 5L)),
         new Message.Hail(),
@@ -71,6 +74,17 @@ final class JsonTest {
     Letter letter = new Letter("c", ONE, message);
     byte[] written = Json.MAPPER.writeValueAsBytes(letter);
     assertThat(Json.MAPPER.readValue(written, Letter.class)).isEqualTo(letter);
+  }
+
+  /** JSON keys come from record components, so a rename could change them unnoticed. */
+  @Test
+  void theWireFormatIsThatOfReleaseFba73d48() throws IOException {
+    StringBuilder written = new StringBuilder();
+    for (Message message : messages().toList()) {
+      written.append(Json.MAPPER.writeValueAsString(new Letter("c", ONE, message))).append('\n');
+    }
+    assertThat(JsonTest.class.getResourceAsStream("messages-fba73d48.jsonl"))
+        .hasContent(written.toString());
   }
 
   @Test
