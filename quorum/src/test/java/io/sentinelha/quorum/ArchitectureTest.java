@@ -24,9 +24,9 @@ final class ArchitectureTest {
         .check(OURS);
   }
 
-  /** Whoever calls tells the time, by a clock that nobody can set. */
+  /** Callers pass in the time, from a monotonic clock. */
   @Test
-  void c11NoClockIsAsked() {
+  void readsNoClock() {
     noClasses()
         .should()
         .dependOnClassesThat()

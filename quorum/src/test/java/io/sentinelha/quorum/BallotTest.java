@@ -41,14 +41,14 @@ final class BallotTest {
   }
 
   @Test
-  void whoeverLosesKnowsTheWinner() {
+  void aLoserKnowsTheWinner() {
     Ballot lost = ballot(3, 2).with("a", "a").with("b", "b").with("c", "b");
     assertThat(lost.outcomeFor("a", 0)).isEqualTo(Outcome.LOST);
     assertThat(lost.winner()).contains("b");
   }
 
   @Test
-  void votesThatNobodyCanWinWithAreSplit() {
+  void votesWithoutAPossibleWinnerAreSplit() {
     Ballot split = ballot(3, 2).with("a", "a").with("b", "b");
     assertThat(split.outcomeFor("a", 1)).isEqualTo(Outcome.OPEN);
     assertThat(split.outcomeFor("a", 0)).isEqualTo(Outcome.SPLIT);
@@ -73,7 +73,7 @@ final class BallotTest {
   }
 
   @Test
-  void aVoterWhomNobodyCountedIsOneMore() {
+  void anUncountedVoterRaisesTheNumberOfVoters() {
     Ballot full = ballot(1, 1).with("a", "a");
     Ballot more = full.with("b", "b");
     assertThat(more.voters()).isEqualTo(2);
@@ -81,13 +81,13 @@ final class BallotTest {
   }
 
   @Test
-  void moreVotesThanVotersCannotBe() {
+  void rejectsMoreVotesThanVoters() {
     Map<String, String> votes = Map.of("a", "a", "b", "a");
     assertThatIllegalArgumentException().isThrownBy(() -> new Ballot(Epoch.ZERO, 1, 1, votes));
   }
 
   @Test
-  void candidatesHaveTheSamePlacesForEverybodyWhoKnowsTheSameVotes() {
+  void theSameVotesGiveTheSameRanks() {
     Ballot one = Ballot.open(Epoch.ZERO, 3, 2).with("a", "a").with("b", "b").with("c", "c");
     Ballot other = Ballot.open(Epoch.ZERO, 3, 2).with("c", "c").with("a", "a").with("b", "b");
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class DownCountTest {
 
   @Test
-  void theCounterCountsItself() {
+  void aSupervisorCountsItself() {
     assertThat(DownCount.of(true, 1, 2).reached()).isTrue();
     assertThat(DownCount.of(true, 0, 2).reached()).isFalse();
     assertThat(DownCount.of(true, 0, 1).reached()).isTrue();

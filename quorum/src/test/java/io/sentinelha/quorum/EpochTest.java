@@ -24,18 +24,18 @@ final class EpochTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, Long.MIN_VALUE, Long.MAX_VALUE, Epoch.MAX, Epoch.MAX_JUMP + 8})
-  void aPoisonedEpochIsNotBelieved(long claimed) {
+  void aHugeEpochIsRejected(long claimed) {
     assertThat(new Epoch(7).believes(claimed)).isFalse();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 6, 7, 8, 5_000, Epoch.MAX_JUMP + 7})
-  void lowerEqualAndReasonablyHigherEpochsAreBelieved(long claimed) {
+  void lowerEqualAndReasonablyHigherEpochsAreAccepted(long claimed) {
     assertThat(new Epoch(7).believes(claimed)).isTrue();
   }
 
   @Test
-  void nothingThatIsBelievedCanOverflow() {
+  void noAcceptedEpochCanOverflow() {
     Epoch nearTheEnd = new Epoch(Epoch.MAX - 1);
     assertThat(nearTheEnd.believes(Epoch.MAX)).isTrue();
     assertThat(nearTheEnd.believes(Epoch.MAX + 1)).isFalse();

@@ -19,7 +19,7 @@ final class NodeNameTest {
     "s@[fe80::1%eth0]:4371, s, fe80::1%eth0, 4371",
     "s@[::1], s, ::1, 0",
   })
-  void readsWhatPeopleWrite(String text, String name, String host, int port) {
+  void parsesValidNames(String text, String name, String host, int port) {
     assertThat(NodeName.parse(text)).isEqualTo(new NodeName(name, host, port));
   }
 
@@ -48,7 +48,7 @@ final class NodeNameTest {
         "s@a.b/c",
         "a@b@c.d",
       })
-  void refusesWhatIsNoName(String text) {
+  void rejectsInvalidNames(String text) {
     assertThatThrownBy(() -> NodeName.parse(text)).isInstanceOf(IllegalArgumentException.class);
   }
 

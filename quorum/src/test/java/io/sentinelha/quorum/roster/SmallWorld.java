@@ -16,12 +16,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /**
- * Every order in which messages can arrive, or not, while a few members change their list and elect
- * leaders. Nodes forget what is not in their ledger whenever that can make a difference.
+ * Explores every order and loss of messages while a few members change the roster and elect
+ * leaders. Nodes lose their volatile state whenever that can make a difference.
  */
 final class SmallWorld {
 
-  /** Who may vote for whom; the rule that is put to the test. */
+  /** The voting rule under test. */
   interface VoteRule {
     boolean mayVote(Ledger ledger, String voter, String candidate, long electorate, Epoch epoch);
   }
@@ -78,12 +78,12 @@ final class SmallWorld {
     this.rule = rule;
   }
 
-  /** How many different states there are. */
+  /** The number of distinct states visited. */
   int states() {
     return seen.size();
   }
 
-  /** Goes through all of them; the first contradiction, if there is one. */
+  /** Visits all states, and returns the first violation. */
   Optional<String> explore() {
     SortedMap<String, Node> nodes = new TreeMap<>();
     for (int i = 0; i < plan.nodes(); i++) {
@@ -121,7 +121,7 @@ final class SmallWorld {
     return rest;
   }
 
-  /** A state that is being made out of another. */
+  /** Builds a successor state. */
   private final class Draft {
     final SortedMap<String, Node> nodes;
     final Set<Letter> letters;
@@ -175,7 +175,7 @@ final class SmallWorld {
     return new State(draft.nodes, draft.letters, wanting, candidates, draft.leaders, draft.agreed);
   }
 
-  /** Whether it makes no difference any more if a letter arrives: far fewer states that way. */
+  /** Whether a message can no longer have an effect; dropping it saves many states. */
   private static boolean isDead(Node node, Message.Agreement body) {
     Ledger ledger = node.ledger();
     if (body.version() < ledger.next()) {
@@ -194,7 +194,7 @@ final class SmallWorld {
     return false;
   }
 
-  /** To all members, oneself at once. */
+  /** Sends to all members; the sender receives it at once. */
   private void tell(Draft draft, String from, Message.Agreement body) {
     List<String> members =
         draft.node(from).ledger().roster().members().stream().map(Member::id).toList();

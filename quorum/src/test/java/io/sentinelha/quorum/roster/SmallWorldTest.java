@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** All that can happen among a few members, and what would if a rule were missing. */
+/** Model-checks the roster protocol, and shows that each voting rule is necessary. */
 @Slow
 final class SmallWorldTest {
 

@@ -1,4 +1,4 @@
-/** The rules of agreement, one test each. */
+/** Unit tests of the election and membership rules. */
 @NullMarked
 package io.sentinelha.quorum.roster;
 

@@ -48,7 +48,7 @@ final class EncryptedTest {
   }
 
   @Test
-  void n6OverTls() throws IOException {
+  void overTls() throws IOException {
     try (Station a = Station.named("a").tls(files("ours")).start();
         Station b = Station.named("b").tls(files("ours")).start()) {
       a.tell(b, "hello");
@@ -60,7 +60,7 @@ final class EncryptedTest {
   }
 
   @Test
-  void m3TheOtherCertificateIsNotTrusted() throws IOException {
+  void theOtherCertificateIsNotTrusted() throws IOException {
     try (Station a = Station.named("a").tls(files("ours")).start();
         Station b = Station.named("b").tls(files("theirs")).start()) {
       a.tell(b, "hello");
@@ -73,7 +73,7 @@ final class EncryptedTest {
   }
 
   @Test
-  void m3OnlyOneOfBothUsesTls() throws IOException {
+  void onlyOneOfBothUsesTls() throws IOException {
     try (Station a = Station.named("a").tls(files("ours")).start();
         Station b = Station.named("b").start()) {
       a.tell(b, "hello");

@@ -20,10 +20,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What one node sends the other hears: once, whole and in order. */
+/** Messages between two nodes arrive once, complete and in order. */
 final class MessagesTest {
 
-  /** Hears, and takes no interest in the rest. */
+  /** Ignores unreachable nodes. */
   private interface Listener extends Bus.Owner {
     @Override
     default void unreachable(NodeName node, String why) {
@@ -38,7 +38,7 @@ final class MessagesTest {
   }
 
   @Test
-  void bothSpeakWhoeverHasCalled() throws IOException {
+  void aConnectionCarriesMessagesInBothDirections() throws IOException {
     try (Station a = Station.named("a").start();
         Station b = Station.named("b").start()) {
       a.tell(b, "hello");
@@ -74,7 +74,7 @@ final class MessagesTest {
   }
 
   @Test
-  void theLongestArrivesAndALongerOneIsNotTaken() throws IOException {
+  void aMessageAboveTheSizeLimitIsRejected() throws IOException {
     AtomicReference<byte[]> heard = new AtomicReference<>(new byte[0]);
     byte[] message = new byte[Bus.LONGEST_MESSAGE];
     new Random(1).nextBytes(message);
@@ -93,7 +93,7 @@ final class MessagesTest {
 
   @Test
   @Slow
-  void twoThatCallEachOtherAtOnceHearEverythingOnce() throws IOException {
+  void simultaneousConnectsDeliverEachMessageOnce() throws IOException {
     List<String> words = IntStream.range(0, 500).mapToObj(Integer::toString).toList();
     for (int round = 0; round < 20; round++) {
       try (Station a = Station.named("a").start();
@@ -155,7 +155,7 @@ final class MessagesTest {
   }
 
   @Test
-  void theLastWordsToANodeArriveBeforeItIsForgotten() throws IOException {
+  void forgetFlushesQueuedMessages() throws IOException {
     try (Station a = Station.named("a").start();
         Station b = Station.named("b").start()) {
       a.tell(b, "hello");
@@ -182,7 +182,7 @@ final class MessagesTest {
 
   @Test
   @NeedsLinux
-  void n6OverIpv6() throws IOException {
+  void overIpv6() throws IOException {
     try (Station a = Station.at("a", "::1").start();
         Station b = Station.at("b", "::1").start()) {
       a.tell(b, "hello");
@@ -191,7 +191,7 @@ final class MessagesTest {
   }
 
   @Test
-  void nobodySendsToHimselfOrSaysNothing() throws IOException {
+  void rejectsEmptyMessagesAndMessagesToItself() throws IOException {
     try (Station a = Station.named("a").start()) {
       assertThatIllegalArgumentException().isThrownBy(() -> a.tell(a, "hello"));
       assertThatIllegalArgumentException().isThrownBy(() -> a.tell(Station.named("b").name(), ""));

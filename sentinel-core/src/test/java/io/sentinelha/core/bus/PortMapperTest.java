@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that find each other by the port mapper of their host: Erlang's, or one of our own. */
+/** Nodes that find each other through a port mapper: Erlang's epmd or the built-in one. */
 @NeedsLinux
 final class PortMapperTest {
 
@@ -58,7 +58,7 @@ final class PortMapperTest {
   }
 
   @Test
-  void n4TheFirstSupervisorOfAHostStartsAMapperForAll() throws IOException {
+  void theFirstSupervisorOfAHostStartsAMapperForAll() throws IOException {
     try (Station a = mapped("a").start();
         Station b = mapped("b").start()) {
       talk(a, b, "hello");
@@ -71,7 +71,7 @@ final class PortMapperTest {
   }
 
   @Test
-  void n4WhenTheMapperEndsConnectionsGoOnAndTheNextOneKnowsAll() throws IOException {
+  void whenTheMapperEndsConnectionsGoOnAndTheNextOneKnowsAll() throws IOException {
     Station a = mapped("a").start();
     try (Station b = mapped("b").start();
         Station c = mapped("c").start()) {
@@ -90,7 +90,7 @@ final class PortMapperTest {
   }
 
   @Test
-  void n4ErlangsMapperServes() throws IOException, InterruptedException {
+  void erlangsMapperServes() throws IOException, InterruptedException {
     Process epmd = epmd();
     try {
       await().atMost(Station.PATIENCE).until(() -> names().contains("up and running"));

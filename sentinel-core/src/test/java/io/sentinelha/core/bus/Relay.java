@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Stands between two nodes, and may change the frames of the one that calls. */
+/** A proxy between two nodes that can tamper with the connecting node's frames. */
 final class Relay implements AutoCloseable {
 
   /** What becomes of a frame on the first connection; number 0 is the greeting, 1 the proof. */
@@ -31,7 +31,7 @@ final class Relay implements AutoCloseable {
     start(this::accept);
   }
 
-  /** Leads whoever looks for a node here. */
+  /** A locator that returns this proxy's address for every node. */
   Routes.Finder finder() {
     return node ->
         List.of(new Place(node, InetAddress.getLoopbackAddress(), listener.getLocalPort()));

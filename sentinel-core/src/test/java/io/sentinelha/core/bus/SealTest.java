@@ -8,12 +8,12 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.sentinelha.core.cluster.Secret;
 import org.junit.jupiter.api.Test;
 
-/** Only the next frame fits, as it was sent. */
+/** Only the next frame in sequence is accepted, and only unmodified. */
 final class SealTest {
 
   private static final byte[] MESSAGE = {1, 2, 3};
 
-  /** On the heap: nothing to release, and no other test reads of a leak. */
+  /** Heap buffers need no release, so no leak warning disturbs other tests. */
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
 
   private final Proof proof = new Proof(new Secret("sesame"), new byte[] {1}, new byte[] {2});
@@ -25,26 +25,26 @@ final class SealTest {
   }
 
   @Test
-  void framesInOrderFit() {
+  void acceptsFramesInOrder() {
     assertThat(receiver.open(next())).isEqualTo(MESSAGE);
     assertThat(receiver.open(next())).isEqualTo(MESSAGE);
   }
 
   @Test
-  void aRepeatedOneDoesNot() {
+  void rejectsAReplayedFrame() {
     ByteBuf frame = next();
     assertThat(receiver.open(frame.copy())).isEqualTo(MESSAGE);
     assertThat(receiver.open(frame)).isNull();
   }
 
   @Test
-  void oneAfterAGapDoesNot() {
+  void rejectsAFrameAfterAGap() {
     next();
     assertThat(receiver.open(next())).isNull();
   }
 
   @Test
-  void oneThatIsSentBackDoesNot() {
+  void rejectsAReflectedFrame() {
     assertThat(proof.fromListener().open(next())).isNull();
   }
 
@@ -59,13 +59,13 @@ final class SealTest {
   }
 
   @Test
-  void oneOfAnotherConnectionDoesNot() {
+  void rejectsAFrameOfAnotherConnection() {
     Proof other = new Proof(new Secret("sesame"), new byte[] {1}, new byte[] {3});
     assertThat(other.fromCaller().open(next())).isNull();
   }
 
   @Test
-  void whatIsTooShortDoesNot() {
+  void rejectsATruncatedFrame() {
     assertThat(receiver.open(Unpooled.wrappedBuffer(new byte[Seal.OVERHEAD - 1]))).isNull();
   }
 }

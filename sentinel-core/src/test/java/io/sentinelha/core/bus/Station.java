@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node of a test: its bus, and what it has heard. */
+/** A bus node for tests, with the messages that it has received. */
 final class Station implements AutoCloseable {
 
   static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each reason why a node cannot be reached has its own words, and they say what to do. */
+/** Each cause of an unreachable node has its own error message, with a remedy. */
 final class UnreachableTest {
 
   private static final Limits HURRIED =
@@ -39,7 +39,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void m3NobodyListens() throws IOException {
+  void connectionRefused() throws IOException {
     NodeName nobody = new NodeName("b", "127.0.0.1", FreePorts.next());
     assertThat(reason(Station.named("a"), nobody))
         .isEqualTo(
@@ -51,14 +51,14 @@ final class UnreachableTest {
   }
 
   @Test
-  void m3TheNameLeadsNowhere() throws IOException {
+  void unresolvableHostName() throws IOException {
     String host = "x".repeat(64) + ".invalid"; // Too long for a DNS to be asked.
     assertThat(reason(Station.named("a"), new NodeName("b2", host, 0)))
         .startsWith(host + ":4372: cannot resolve the host name: check the host in b2@" + host);
   }
 
   @Test
-  void m3AnotherSecret() throws IOException {
+  void anotherSecret() throws IOException {
     try (Station b = Station.named("b").secret("open").start()) {
       assertThat(reason(Station.named("a"), b.name()))
           .isEqualTo(
@@ -71,7 +71,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void m3AnotherCluster() throws IOException {
+  void anotherCluster() throws IOException {
     try (Station b = Station.named("b").cluster("stock").start()) {
       assertThat(reason(Station.named("a"), b.name()))
           .contains(
@@ -113,7 +113,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void someoneWhoSaysNothing() throws IOException {
+  void handshakeTimeout() throws IOException {
     try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       assertThat(
               reason(
@@ -126,7 +126,7 @@ final class UnreachableTest {
 
   /** As behind a firewall: a listener whose queue is full does not answer either. */
   @Test
-  void n3APortThatDoesNotAnswer() throws IOException {
+  void aPortThatDoesNotAnswer() throws IOException {
     List<SocketChannel> full = new ArrayList<>();
     try (ServerSocket busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       for (int i = 0; i < 4; i++) {
@@ -149,7 +149,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void aReasonIsToldOnceUntilItChanges() throws IOException {
+  void aReasonIsReportedOnceUntilItChanges() throws IOException {
     Station.Plan plan = Station.named("b");
     try (Station a = Station.named("a").start()) {
       a.tell(plan.name(), "hello");
@@ -165,7 +165,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void n1ANumberThatIsTooHighForAPort() throws IOException {
+  void aNumberThatIsTooHighForAPort() throws IOException {
     NodeName name = new NodeName("n65535", "127.0.0.1", 0);
     String why =
         "n65535@127.0.0.1: 4370 plus the number at the end of n65535 is above the highest port,"
@@ -177,7 +177,7 @@ final class UnreachableTest {
   }
 
   @Test
-  void n2TwoWithTheSameNumber() throws IOException {
+  void twoNamesWithTheSamePort() throws IOException {
     int port = FreePorts.next();
     BusPorts ports = new BusPorts(BusPorts.Mode.COMPUTED, port - 1, 0, 0, 0);
     try (Station first = computed("sup1", ports).start()) {

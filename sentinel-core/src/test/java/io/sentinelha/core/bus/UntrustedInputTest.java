@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What does not come from a member as it was sent is not heard, and does no harm. */
+/** Modified or unauthenticated input is never delivered, and does not block members. */
 final class UntrustedInputTest {
 
   private static final Limits HURRIED =
@@ -34,7 +34,7 @@ final class UntrustedInputTest {
     return socket;
   }
 
-  /** Whether the other end has hung up without a word. */
+  /** Whether the other end closed the connection without sending anything. */
   private static boolean isClosed(Socket socket) throws IOException {
     try {
       return socket.getInputStream().read() < 0;
@@ -120,7 +120,7 @@ final class UntrustedInputTest {
   }
 
   @Test
-  void garbageIsAnsweredByHangingUp() throws IOException {
+  void garbageClosesTheConnection() throws IOException {
     try (Station b = Station.named("b").start()) {
       for (String garbage : List.of("GET / HTTP/1.1\r\n\r\n", "\0\0\0\5hello", "\0\0\0\0")) {
         try (Socket socket = connect(b)) {
@@ -133,7 +133,7 @@ final class UntrustedInputTest {
   }
 
   @Test
-  void whoHasProvedNothingGetsNoRoomForLongFrames() throws IOException {
+  void anUnauthenticatedClientCannotSendLongFrames() throws IOException {
     try (Station b = Station.named("b").start();
         Socket socket = connect(b)) {
       new DataOutputStream(socket.getOutputStream()).writeInt(Limits.LONGEST_UNPROVED + 1);
@@ -142,7 +142,7 @@ final class UntrustedInputTest {
   }
 
   @Test
-  void whoSaysNothingIsHungUpOn() throws IOException {
+  void aSilentClientIsDisconnected() throws IOException {
     try (Station b = Station.named("b").limits(HURRIED).start();
         Socket socket = connect(b)) {
       assertThat(isClosed(socket)).isTrue();
@@ -151,7 +151,7 @@ final class UntrustedInputTest {
   }
 
   @Test
-  void whoeverOnlyWaitsKeepsNoMemberOut() throws IOException {
+  void idleConnectionsDoNotLockOutAMember() throws IOException {
     List<Socket> waiting = new ArrayList<>();
     Station.Plan plan = Station.named("b");
     Limits patient =

@@ -1,4 +1,4 @@
-/** The bus: nodes that talk to each other over real sockets of this machine. */
+/** Tests of the cluster bus over local sockets. */
 @NullMarked
 package io.sentinelha.core.bus;
 

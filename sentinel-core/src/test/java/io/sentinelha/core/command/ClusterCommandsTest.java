@@ -19,7 +19,7 @@ final class ClusterCommandsTest {
     "sup2@[fd00::2]:7000, sup3, sup3@fd00::2",
     "sup2@10.0.0.2, sup3@10.0.0.3, sup3@10.0.0.3",
   })
-  void m5ANameWithoutAHostIsOnThatOfTheNodeThatIsAsked(String asked, String text, String name) {
+  void aNameWithoutAHostIsOnThatOfTheNodeThatIsAsked(String asked, String text, String name) {
     Member self = new Member(NodeName.parse(asked), "b".repeat(40));
     ClusterStatus status =
         new ClusterStatus(self, Roster.NONE, false, false, Optional.empty(), List.of());

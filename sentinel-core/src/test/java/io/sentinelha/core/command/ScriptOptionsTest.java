@@ -22,7 +22,7 @@ final class ScriptOptionsTest {
   }
 
   @Test
-  void elsewhereTheyMustBePrograms() {
+  void allowedScriptsMustBeExecutable() {
     assertThat(refused(false, "notification-script", "/bin/sh")).isEqualTo(-1);
     assertThat(refused(false, "notification-script", "")).isEqualTo(-1);
     assertThat(refused(false, "notification-script", "/nosuch")).isZero();
@@ -30,7 +30,7 @@ final class ScriptOptionsTest {
   }
 
   @Test
-  void namesOfCommandsAreNoOptions() {
+  void renameCommandArgumentsAreNotReadAsOptions() {
     assertThat(refused(true, "rename-command", "notification-script", "x", "quorum", "2"))
         .isEqualTo(-1);
     assertThat(refused(true, "notification-script")).isEqualTo(-1);

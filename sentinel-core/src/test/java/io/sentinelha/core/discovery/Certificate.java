@@ -20,7 +20,7 @@ record Certificate(KeyStore store, Path certificate, Path key) {
 
   private static final String PASSWORD = "changeit";
 
-  /** Makes one, with files in a folder. */
+  /** Creates a certificate, with its files in a directory. */
   static Certificate make(Path folder, String name)
       throws IOException, GeneralSecurityException, InterruptedException {
     Path file = folder.resolve(name + ".p12");
@@ -63,7 +63,7 @@ record Certificate(KeyStore store, Path certificate, Path key) {
         file, "-----BEGIN " + kind + "-----\n" + text + "\n-----END " + kind + "-----\n");
   }
 
-  /** For a server that shows it. */
+  /** The TLS context of a server with this certificate. */
   SSLContext context() throws GeneralSecurityException {
     KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
     keys.init(store, PASSWORD.toCharArray());

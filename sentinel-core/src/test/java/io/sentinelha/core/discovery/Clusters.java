@@ -7,7 +7,7 @@ import io.sentinelha.core.cluster.Secret;
 import io.sentinelha.quorum.roster.NodeName;
 import java.time.Duration;
 
-/** Settings of nodes. */
+/** Cluster settings for tests. */
 final class Clusters {
 
   private Clusters() {}

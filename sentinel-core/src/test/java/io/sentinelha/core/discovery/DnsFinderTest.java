@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Beside dnsmasq. */
+/** DNS discovery against a real dnsmasq. */
 @NeedsLinux
 final class DnsFinderTest {
 
@@ -87,25 +87,25 @@ final class DnsFinderTest {
   }
 
   @Test
-  void dn1EachAddressMakesAName() throws IOException {
+  void eachAddressMakesAName() throws IOException {
     assertThat(find("nodes.test", RecordType.A))
         .containsExactly("sup@10.0.0.1", "sup@10.0.0.2", "sup@10.0.0.3");
   }
 
   @Test
-  void dn2ServiceRecordsSayThePortToo() throws IOException {
+  void srvRecordsIncludeThePort() throws IOException {
     assertThat(find("_sup._tcp.test", RecordType.SRV))
         .containsExactly("sup@s1.test:4371", "sup@s1.test:5000", "sup@s2.test:4372");
   }
 
   @Test
-  void dn3AddressesMayBeLong() throws IOException {
+  void ipv6AddressesMakeNames() throws IOException {
     assertThat(find("nodes.test", RecordType.AAAA))
         .containsExactly("sup@fd00:0:0:1::2", "sup@fd00::1");
   }
 
   @Test
-  void dn4And8WhatChangesIsSeenByTheNextSearch() throws IOException, InterruptedException {
+  void whatChangesIsSeenByTheNextSearch() throws IOException, InterruptedException {
     int other = FreePorts.next();
     try (LocalServer server = start(other, "changing")) {
       DnsFinder finder = finder("later.test", RecordType.A, other);
@@ -121,14 +121,14 @@ final class DnsFinderTest {
   }
 
   @Test
-  void dn5AServerThatIsGoneIsNoEmptyAnswer() {
+  void anUnreachableServerIsAnError() {
     assertThatThrownBy(finder("nodes.test", RecordType.A, FreePorts.next())::find)
         .isInstanceOf(IOException.class)
         .hasMessage("DNS has no answer for A records of nodes.test: no name server answers");
   }
 
   @Test
-  void dn5AServerThatFailsIsNoEmptyAnswer() throws Exception {
+  void aServerFailureIsAnError() throws Exception {
     Thread failing;
     try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       failing = new Thread(() -> answerServerFailure(socket));
@@ -155,21 +155,21 @@ final class DnsFinderTest {
   }
 
   @Test
-  void aServerThatRefusesIsNoEmptyAnswer() {
+  void aRefusalIsAnError() {
     assertThatThrownBy(() -> find("nodes.example.org", RecordType.A))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("refused");
   }
 
   @Test
-  void whatIsNoDnsNameIsAskedOfNobody() {
+  void anInvalidNameIsNotQueried() {
     assertThatThrownBy(() -> find("ldap://127.0.0.1/x", RecordType.A))
         .isInstanceOf(IOException.class)
         .hasMessage("'ldap://127.0.0.1/x' is not a valid DNS name");
   }
 
   @Test
-  void nobodyIsAnAnswer() throws IOException {
+  void noRecordsIsAnEmptyResult() throws IOException {
     assertThat(find("unknown.test", RecordType.A)).isEmpty();
     assertThat(find("nodes.test", RecordType.SRV)).isEmpty();
     assertThat(find("_nobody._tcp.test", RecordType.SRV)).isEmpty();

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Beside etcd. */
+/** Discovery against a real etcd. */
 @NeedsLinux
 final class EtcdFinderTest {
 
-  /** A registration that nobody needs to refresh in a test. */
+  /** A TTL long enough that no test needs a refresh. */
   private static final Duration LONG = Duration.ofMinutes(1);
 
   /** The least that etcd gives, with the shortest election that it allows. */
@@ -103,7 +103,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et1AllWhoHaveRegisteredAreFound() throws IOException {
+  void allWhoHaveRegisteredAreFound() throws IOException {
     EtcdFinder first = node("s1@10.0.0.1", LONG);
     assertThat(first.find()).isEmpty();
     first.register();
@@ -113,7 +113,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et3WhoLeavesIsGoneAtOnceAndWhoDiesIsSoon() throws IOException {
+  void unregisteringIsImmediateAndADeadNodeExpires() throws IOException {
     EtcdFinder first = node("s1@10.0.0.1", LONG);
     EtcdFinder second = node("s2@10.0.0.2", LONG);
     first.register();
@@ -140,7 +140,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et4And5RegistrationsComeBackWithEtcdAndWithoutItsData() throws IOException {
+  void registrationsComeBackWithEtcdAndWithoutItsData() throws IOException {
     EtcdFinder first = node("s1@10.0.0.1", SHORT);
     EtcdFinder second = node("s2@10.0.0.2", SHORT);
     first.register();
@@ -156,7 +156,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et6ClustersWhoseNamesBeginAlikeDoNotMix() throws IOException {
+  void clustersWhoseNamesBeginAlikeDoNotMix() throws IOException {
     EtcdFinder a = node("s1@10.0.0.1", "a", at(LONG, address()));
     EtcdFinder ab = node("s2@10.0.0.2", "ab", at(LONG, address()));
     EtcdFinder inside = node("s3@10.0.0.3", "a/nodes/b", at(LONG, address()));
@@ -168,7 +168,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et7WhoStartsBeforeEtcdIsRegisteredLater() throws IOException {
+  void aNodeThatStartsBeforeEtcdRegistersLater() throws IOException {
     etcd.close();
     EtcdFinder early = node("s1@10.0.0.1", SHORT);
     assertThatThrownBy(early::register).isInstanceOf(IOException.class);
@@ -177,7 +177,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et8TheNextEndpointIsAskedWhenOneIsDead() throws IOException {
+  void theNextEndpointIsAskedWhenOneIsDead() throws IOException {
     String dead = "http://127.0.0.1:" + FreePorts.next();
     EtcdFinder finder = node("s1@10.0.0.1", "a", at(LONG, dead, address()));
     finder.register();
@@ -185,7 +185,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et9BothSidesShowCertificates() throws Exception {
+  void mutualTlsWorks() throws Exception {
     etcd.close();
     Certificate server = Certificate.make(folder, "server");
     Certificate client = Certificate.make(folder, "client");
@@ -227,7 +227,7 @@ final class EtcdFinderTest {
   }
 
   @Test
-  void et10AServerWithoutTheThirdProtocolIsNamed() throws IOException {
+  void aServerWithoutTheV3ApiIsReported() throws IOException {
     HttpServer old =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     old.createContext(

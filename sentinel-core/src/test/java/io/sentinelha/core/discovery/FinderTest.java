@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The ways to find that ask nobody. */
+/** Manual and static discovery, which use no network. */
 final class FinderTest {
 
   private static List<NodeName> find(Discovery discovery) throws IOException {
@@ -19,12 +19,12 @@ final class FinderTest {
   }
 
   @Test
-  void manualFindsNobody() throws IOException {
+  void manualFindsNoNodes() throws IOException {
     assertThat(find(new Discovery.Manual())).isEmpty();
   }
 
   @Test
-  void st3AnEmptyListIsNobody() throws IOException {
+  void anEmptyListFindsNoNodes() throws IOException {
     assertThat(find(new Discovery.Static(List.of()))).isEmpty();
   }
 

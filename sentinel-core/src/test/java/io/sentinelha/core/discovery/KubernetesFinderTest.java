@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Beside a server that answers as Kubernetes' API does. */
+/** Discovery against a fake Kubernetes API server. */
 @Slow
 final class KubernetesFinderTest {
 
@@ -127,7 +127,7 @@ final class KubernetesFinderTest {
     "HOSTNAME, svc.cluster.local, app@sup-0.sup.prod.svc.cluster.local,"
         + " app@sup-1.sup.prod.svc.cluster.local",
   })
-  void k1NamesAreMadeAsPodsCallThemselves(
+  void namesAreMadeAsPodsCallThemselves(
       AddressType type, String suffix, String first, String second) throws IOException {
     assertThat(finder("https", type, suffix, false, false).find())
         .hasToString("[" + first + ", " + second + "]");
@@ -136,7 +136,7 @@ final class KubernetesFinderTest {
 
   @ParameterizedTest
   @CsvSource({"DNS, 10-0-0-1", "HOSTNAME, sup-0"})
-  void k1AHostWithoutADotIsNoNameSoTheSuffixIsAskedFor(AddressType type, String host) {
+  void aHostWithoutADotIsNoNameSoTheSuffixIsAskedFor(AddressType type, String host) {
     assertThatThrownBy(finder("https", type, "", false, false)::find)
         .isInstanceOf(IOException.class)
         .hasMessageContaining(host)
@@ -144,7 +144,7 @@ final class KubernetesFinderTest {
   }
 
   @Test
-  void k2PodsThatAreNotReadyAreFoundOnlyWhenAskedFor() throws IOException {
+  void podsThatAreNotReadyAreFoundOnlyWhenAskedFor() throws IOException {
     body = PODS.replace("\"addresses\"", "\"somethingNew\"");
     try (LogLines log = new LogLines()) {
       assertThat(finder().find()).isEmpty();
@@ -161,7 +161,7 @@ final class KubernetesFinderTest {
     "404, no such service",
     "500, API server failed",
   })
-  void k3EachRefusalHasItsReason(int code, String reason) {
+  void eachRefusalHasItsReason(int code, String reason) {
     status = code;
     body = "{\"kind\": \"Status\", \"message\": \"in its own words\"}";
     assertThatThrownBy(finder()::find)
@@ -171,7 +171,7 @@ final class KubernetesFinderTest {
   }
 
   @Test
-  void k3WhatIsNoAnswerHasItsReasonToo() {
+  void eachInvalidResponseHasItsReason() {
     KubernetesFinder finder = finder();
     body = PODS.substring(0, 200);
     assertFails(finder, "truncated JSON");
@@ -196,7 +196,7 @@ final class KubernetesFinderTest {
   }
 
   @Test
-  void k3PodsWithoutHostnameAreLeftOutAndAServiceMayHaveNone() throws IOException {
+  void podsWithoutHostnameAreLeftOutAndAServiceMayHaveNone() throws IOException {
     KubernetesFinder finder =
         finder("https", AddressType.HOSTNAME, "svc.cluster.local", false, false);
     body = PODS.replace(", \"hostname\": \"sup-0\"", "");
@@ -211,7 +211,7 @@ final class KubernetesFinderTest {
   }
 
   @Test
-  void k4ANewTokenIsUsedAtOnceAndAMissingOneNamed() throws IOException {
+  void aNewTokenIsUsedAtOnceAndAMissingOneNamed() throws IOException {
     KubernetesFinder finder = finder();
     finder.find();
     Files.writeString(account.resolve("token"), "second");
@@ -224,7 +224,7 @@ final class KubernetesFinderTest {
   }
 
   @Test
-  void k5AServerMustBeTrustedUnlessItNeedNot() throws IOException {
+  void theServerCertificateIsVerifiedUnlessInsecure() throws IOException {
     KubernetesFinder finder = finder();
     KubernetesFinder trusting = finder("https", AddressType.IP, "", false, true);
     Files.copy(other.certificate(), account.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A program that serves at a port of this machine's own, until it is closed. */
+/** A server process on a local port, which runs until it is closed. */
 final class LocalServer implements AutoCloseable {
 
   private final Process process;

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** What finders log from now on, here alone. */
+/** Captures the log lines of discovery. */
 final class LogLines implements AutoCloseable {
 
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
@@ -19,7 +19,7 @@ final class LogLines implements AutoCloseable {
     logger.setAdditive(false);
   }
 
-  /** Each with its keys behind it. */
+  /** Each line, followed by its key-value pairs. */
   List<String> all() {
     return new ArrayList<>(logged.list)
         .stream().map(line -> line.getMessage() + " " + line.getKeyValuePairs()).toList();

@@ -26,7 +26,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Several nodes of this machine, on its loopback network alone. */
+/** Multicast discovery among several nodes on the loopback interface. */
 @NeedsLinux
 final class MulticastFinderTest {
 
@@ -72,7 +72,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void mc1And5NodesFindEachOtherAlsoAtOnePort() {
+  void nodesFindEachOtherAlsoAtOnePort() {
     MulticastFinder first = start("s1@10.0.0.1");
     MulticastFinder second = start("s2@10.0.0.2");
     start("s3@10.0.0.3:5000");
@@ -81,7 +81,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void mc2OthersInTheGroupAreIgnoredAndLoggedOnce() throws IOException {
+  void othersInTheGroupAreIgnoredAndLoggedOnce() throws IOException {
     try (LogLines log = new LogLines()) {
       MulticastFinder ours = start("s1@10.0.0.1");
       start("s2@10.0.0.2");
@@ -99,7 +99,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void mc3GarbageAndOldAnswersProveNothing() throws IOException {
+  void garbageAndReplayedRepliesAreIgnored() throws IOException {
     MulticastFinder first = start("s1@10.0.0.1");
     MulticastFinder second = start("s2@10.0.0.2");
     assertFinds(first, "s1@10.0.0.1", "s2@10.0.0.2");
@@ -141,7 +141,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void mc7ThePortOfAnotherProgramIsPassedOver() throws IOException {
+  void thePortOfAnotherProgramIsPassedOver() throws IOException {
     MulticastFinder first;
     try (DatagramChannel taken = DatagramChannel.open()) {
       taken.bind(new InetSocketAddress(port));
@@ -154,7 +154,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void aNodeAnswersOnlySoManyQuestionsInASecond() throws IOException {
+  void repliesAreRateLimited() throws IOException {
     MulticastFinder finder = start("s1@10.0.0.1");
     assertFinds(finder, "s1@10.0.0.1");
     Datagram.Codec codec = new Datagram.Codec("a", "word".getBytes(UTF_8));
@@ -183,7 +183,7 @@ final class MulticastFinderTest {
   }
 
   @Test
-  void whyNobodyCanBeCalledIsSaid() {
+  void aFailedQueryReportsItsCause() {
     Discovery.Multicast elsewhere =
         new Discovery.Multicast(GROUP, List.of(port), "192.0.2.77", 0, true);
     assertThatThrownBy(start(Clusters.node("s1@10.0.0.1", elsewhere))::find)

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Beside a server that lists two pods, of which r-1 has the label since epoch 5. */
+/** Pod labelling against a fake API server with two pods; r-1 has had the label since epoch 5. */
 final class PodsTest {
 
   private static final String PODS =
@@ -111,7 +111,7 @@ final class PodsTest {
   }
 
   @Test
-  void aMissingRightIsNamed() {
+  void aMissingPermissionIsReported() {
     patchStatus = 403;
 
     assertThatThrownBy(() -> label("r-10", 6)).hasMessageContaining("list and patch pods");

@@ -14,13 +14,13 @@ final class SieveTest {
   private final Sieve sieve = new Sieve();
 
   @Test
-  void namesAreSortedAndThereOnce() throws IOException {
+  void namesAreSortedAndDistinct() throws IOException {
     assertThat(sieve.names(List.of("s@b.c", "s@a.c", "s@b.c"), NodeName::parse))
         .hasToString("[s@a.c, s@b.c]");
   }
 
   @Test
-  void whatIsNoNameIsLeftOutAndLoggedOnce() throws IOException {
+  void anInvalidNameIsSkippedAndLoggedOnce() throws IOException {
     try (LogLines log = new LogLines()) {
       for (int i = 0; i < 3; i++) {
         assertThat(sieve.names(List.of("s@a.b", "s@\n" + "x".repeat(999)), NodeName::parse))
@@ -31,14 +31,14 @@ final class SieveTest {
   }
 
   @Test
-  void anAnswerWithoutAnyNameIsNotEmpty() {
+  void aResultWithOnlyInvalidNamesIsAnError() {
     assertThatThrownBy(() -> sieve.names(List.of("nonsense"), NodeName::parse))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("it has no '@'");
   }
 
   @Test
-  void thereIsAnEndToNamesAndToLogLines() throws IOException {
+  void namesAndLogLinesAreLimited() throws IOException {
     List<String> endless = IntStream.range(0, 5_000).mapToObj(i -> "s" + i + "@a.b").toList();
     List<String> nonsense = IntStream.range(0, 5_000).mapToObj(i -> "s" + i).toList();
     assertThat(sieve.names(endless, NodeName::parse)).hasSize(Sieve.MOST_NAMES);

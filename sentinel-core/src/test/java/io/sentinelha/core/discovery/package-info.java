@@ -1,7 +1,4 @@
-/**
- * Finders beside what they ask: dnsmasq, etcd, an HTTPS server that answers as Kubernetes' API
- * does, and each other. Numbers in names of tests are those of the scenarios that were agreed.
- */
+/** Tests of discovery against dnsmasq, etcd, a fake Kubernetes API server and multicast. */
 @NullMarked
 package io.sentinelha.core.discovery;
 

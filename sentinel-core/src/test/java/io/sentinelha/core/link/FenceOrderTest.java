@@ -87,7 +87,7 @@ final class FenceOrderTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anOrderToFollowSaysItsEpochFirstAndHoldsWhereThatIsUnknown(boolean plain) throws Exception {
+  void aRoleChangeSendsItsEpochFirstAndWorksWithoutEpochSupport(boolean plain) throws Exception {
     Optional<Endpoint> primary = Optional.of(new Endpoint("10.0.0.1", 6379));
     Event.RoleChangeAnswered answer =
         ask(

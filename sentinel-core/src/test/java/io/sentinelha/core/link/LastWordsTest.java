@@ -17,7 +17,7 @@ final class LastWordsTest {
   }
 
   @Test
-  void anAnswerBehindItMeansThatTheNodeServes() {
+  void aLaterValidReplyClearsTheError() {
     assertThat(objection("-ERR no such", " command\r\n+PONG\r\n")).isEmpty();
     assertThat(objection("-ERR no such command\r\n", "+PONG\r\n")).isEmpty();
   }

@@ -32,7 +32,7 @@ final class LettuceLinksTest {
   }
 
   @Test
-  void whoRefusesOrCutsConnectionsWithoutAWordIsGone() throws Exception {
+  void aSilentRefusalOrResetMeansTheProcessIsGone() throws Exception {
     try (LinksUnderTest links = new LinksUnderTest()) {
       Endpoint address;
       try (ScriptedServer server = new ScriptedServer(ScriptedServer.resetting())) {
@@ -53,7 +53,7 @@ final class LettuceLinksTest {
         "-DENIED Redis is running in protected mode\r\n",
         "HTTP/1.1 400 Bad Request\r\n\r\n"
       })
-  void whoSaysWhyItHangsUpLivesAndIsQuotedOnce(String words) throws Exception {
+  void anErrorBeforeClosingMeansAliveAndIsLoggedOnce(String words) throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();
         ScriptedServer server = new ScriptedServer(ScriptedServer.saying(words))) {
       for (int i = 0; i < 3; i++) {
@@ -68,7 +68,7 @@ final class LettuceLinksTest {
   }
 
   @Test
-  void aMissingRightIsLoggedOncePerConnectionAndCommand() throws Exception {
+  void aMissingPermissionIsLoggedOncePerConnectionAndCommand() throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();
         ScriptedServer server =
             new ScriptedServer(ScriptedServer.answering(heard, LettuceLinksTest::onlyPing))) {
@@ -103,7 +103,7 @@ final class LettuceLinksTest {
   }
 
   @Test
-  void aWrongPasswordIsOneObjection() throws Exception {
+  void aWrongPasswordIsLoggedOnce() throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();
         ScriptedServer server =
             new ScriptedServer(
@@ -132,7 +132,7 @@ final class LettuceLinksTest {
             + " sure your configuration is correct?",
         "-ERR Client sent AUTH, but no password is set"
       })
-  void nothingIsSaidOfANodeThatNeedsNoPassword(String answer) throws Exception {
+  void aNodeWithoutAPasswordIsNotLogged(String answer) throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();
         ScriptedServer server =
             new ScriptedServer(
@@ -169,7 +169,7 @@ final class LettuceLinksTest {
 
   /** Lettuce warns of every connection that is closed twice. */
   @Test
-  void anEndInGoodOrderIsSilent() throws IOException, InterruptedException {
+  void anOrderlyShutdownLogsNothing() throws IOException, InterruptedException {
     try (ScriptedServer server =
         new ScriptedServer(
             ScriptedServer.answering(

@@ -20,7 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** Links with one link, the events that come of it, and what is logged meanwhile. */
+/** A test fixture with one link, which collects its events and log lines. */
 final class LinksUnderTest implements AutoCloseable {
 
   static final String OWN_PASSWORD = "ours";

@@ -37,7 +37,7 @@ final class LookupsTest {
   }
 
   @Test
-  void theMachineKnowsItself() throws Exception {
+  void resolvesLocalhost() throws Exception {
     try (Lookups lookups = new Lookups(Lookups::bySystem, Map.of(), (n, a) -> news.add(a))) {
       assertThat(find(lookups, "localhost")).contains("127.0.0.1");
       assertThat(news.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).contains("127.0.0.1");
@@ -57,7 +57,7 @@ final class LookupsTest {
   }
 
   @Test
-  void aNameThatLeadsNowhereKeepsItsLastAddress() throws Exception {
+  void anUnresolvableNameKeepsItsLastAddress() throws Exception {
     Lookups.Resolver broken =
         name -> {
           throw new UnknownHostException(name);
@@ -69,7 +69,7 @@ final class LookupsTest {
   }
 
   @Test
-  void aResolverThatBreaksLeavesNobodyWaiting() throws Exception {
+  void aResolverExceptionCompletesTheLookup() throws Exception {
     Lookups.Resolver broken =
         name -> {
           throw new IllegalArgumentException("cannot");
@@ -80,7 +80,7 @@ final class LookupsTest {
   }
 
   @Test
-  void nobodyWaitsForASlowAnswerWhoKnowsTheLastOne() throws Exception {
+  void aSlowLookupFallsBackOnTheLastAddress() throws Exception {
     SynchronousQueue<List<String>> dns = new SynchronousQueue<>();
     Lookups.Resolver slow =
         name -> {

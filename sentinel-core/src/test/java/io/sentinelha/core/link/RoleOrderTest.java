@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whether a node obeyed, by what it says to the parts of the order. */
+/** How the replies to the commands of a role change determine its result. */
 final class RoleOrderTest {
 
   private static final String ABORTED =
@@ -50,7 +50,7 @@ final class RoleOrderTest {
   }
 
   @Test
-  void whatCannotBeSavedTookPlaceAllTheSame() throws Exception {
+  void aFailedConfigRewriteDoesNotFailTheRoleChange() throws Exception {
     String replies = "*4\r\n+OK\r\n-ERR The server is running without a config file\r\n:1\r\n:0";
 
     assertThat(refusal(false, "+QUEUED", "+QUEUED", replies)).isEmpty();
@@ -58,7 +58,7 @@ final class RoleOrderTest {
   }
 
   @Test
-  void whoeverKnowsNoTransactionsHasObeyedAtOnce() throws Exception {
+  void aServerWithoutTransactionsChangesItsRoleAtOnce() throws Exception {
     assertThat(refusal(false, "+OK", "+OK", "-ERR unknown command 'EXEC'")).isEmpty();
   }
 
@@ -68,26 +68,26 @@ final class RoleOrderTest {
     "-NOPERM this user has no permissions, +QUEUED, NOPERM",
     "+QUEUED, -ERR unknown command 'CONFIG', EXECABORT",
   })
-  void theReasonOfARefusalIsWhatWasSaidToTheOrderItself(
-      String slaveof, String config, String reason) throws Exception {
+  void theReportedErrorIsThatOfSlaveof(String slaveof, String config, String reason)
+      throws Exception {
     assertThat(refusal(false, slaveof, config, ABORTED).orElse("")).startsWith(reason);
   }
 
   @Test
-  void anOrderThatFailsWithinTheTransactionIsRefused() throws Exception {
+  void anErrorInsideTheTransactionFailsTheRoleChange() throws Exception {
     String replies = "*4\r\n-ERR REPLICAOF not allowed in cluster mode.\r\n+OK\r\n:0\r\n:0";
 
     assertThat(refusal(false, "+QUEUED", "+QUEUED", replies).orElse("")).contains("cluster mode");
   }
 
   @Test
-  void whereTheRoleStaysNobodyIsDisconnected() throws Exception {
+  void aFailedRoleChangeDisconnectsNoClients() throws Exception {
     assertThat(refusal(true, "-LOADING it is", "+OK", "")).isPresent();
     assertThat(heard).noneMatch(request -> request.contains("KILL") || request.contains("REWRITE"));
   }
 
   @Test
-  void writesGoOnOnlyBehindADemotionThatNoOtherCommandCanSpoil() throws Exception {
+  void writesResumeOnlyAfterADemotionOutsideATransaction() throws Exception {
     try (LinksUnderTest links = new LinksUnderTest();
         ScriptedServer server =
             new ScriptedServer(

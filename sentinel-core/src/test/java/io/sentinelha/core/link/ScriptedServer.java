@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.function.Function;
 
-/** Accepts connections and treats each of them in the same way. */
+/** A fake server that handles every connection with the same script. */
 final class ScriptedServer implements AutoCloseable {
 
   /** What happens on a connection before it is closed. */
@@ -36,12 +36,12 @@ final class ScriptedServer implements AutoCloseable {
             });
   }
 
-  /** Says this and hangs up. */
+  /** Sends this text and closes the connection. */
   static Manners saying(String words) {
     return client -> client.getOutputStream().write(words.getBytes(UTF_8));
   }
 
-  /** Cuts the connection without a word. */
+  /** Resets the connection without sending anything. */
   static Manners resetting() {
     return client -> client.setSoLinger(true, 0);
   }

@@ -45,7 +45,7 @@ final class TurnstileTest {
   }
 
   @Test
-  void thoseThatWaitForTheOtherEndKeepNobodyBack() {
+  void attemptsWaitingForTheRemoteEndFreeTheirSlots() {
     for (int i = 0; i < MANY; i++) {
       enter(true);
     }
@@ -55,7 +55,7 @@ final class TurnstileTest {
   }
 
   @Test
-  void thoseThatWaitForThisEndKeepOthersBack() {
+  void attemptsWithLocalWorkKeepTheirSlots() {
     busy = true;
     for (int i = 0; i < MANY; i++) {
       enter(true);
@@ -68,7 +68,7 @@ final class TurnstileTest {
   }
 
   @Test
-  void whatNobodyWantsAnyMoreIsPassedOver() {
+  void cancelledAttemptsAreSkipped() {
     for (int i = 0; i < 64; i++) {
       enter(true);
     }

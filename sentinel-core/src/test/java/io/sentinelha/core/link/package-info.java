@@ -1,4 +1,4 @@
-/** The connections to data nodes and peers, with servers that say what they are told to. */
+/** Tests of the links to data nodes and peers, against scripted servers. */
 @NullMarked
 package io.sentinelha.core.link;
 

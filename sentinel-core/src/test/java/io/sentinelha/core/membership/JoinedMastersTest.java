@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class JoinedMastersTest {
   @Test
-  void aMasterThatTheClusterHasTooIsNotWatchedAnew() {
+  void aMasterThatTheClusterAlsoMonitorsIsNotReAdded() {
     Map<String, String> own = Map.of("same", "h 1", "same\nquorum", "1", "elsewhere", "h 2");
     Map<String, String> joined = Map.of("same", "h 1", "same\nquorum", "2", "elsewhere", "h 3");
     Map<String, String> kept = SharedPrimaries.alike(own, joined);
@@ -24,7 +24,7 @@ final class JoinedMastersTest {
   }
 
   @Test
-  void oneThatIsWatchedAnewGetsItsScriptBack() {
+  void aReAddedMasterKeepsItsScript() {
     assertThat(SharedPrimaries.scripts("m", PrimarySettings.defaults(1).withReconfigScript("/vip")))
         .containsExactly(new Event.Set(0, "m", List.of("client-reconfig-script", "/vip")));
   }

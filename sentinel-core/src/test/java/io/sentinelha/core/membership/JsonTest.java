@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is written is read again, whichever kind it is. */
+/** Every cluster message and the durable state survive a JSON round trip. */
 final class JsonTest {
 
   private static final Member ONE = new Member(NodeName.parse("sup1@10.0.0.1"), "a".repeat(40));
@@ -88,7 +88,7 @@ final class JsonTest {
   }
 
   @Test
-  void everyKindOfMessageIsTried() {
+  void everyMessageTypeIsCovered() {
     long kinds =
         Stream.of(Message.class.getPermittedSubclasses())
             .flatMap(k -> k.isSealed() ? Stream.of(k.getPermittedSubclasses()) : Stream.of(k))
@@ -97,7 +97,7 @@ final class JsonTest {
   }
 
   @Test
-  void whatIsSaved() throws IOException {
+  void durableStateRoundTrips() throws IOException {
     Saved saved =
         new Saved(
             new Ledger(ROSTER, FIRST, Optional.of(TAKEN)),

@@ -22,7 +22,7 @@ final class PostTest {
   private final Post post = new Post((to, message) -> sent.add(message), hungUp::add);
 
   @Test
-  void aNodeThatNobodyWritesToIsCalledNoMore() {
+  void anIdleNodeIsDisconnected() {
     post.send(REMOVED, LETTER, 0);
     for (long now = 0; now < 3 * Post.IDLE_MILLIS; now += 1_000) {
       post.send(MEMBER, LETTER, now);
@@ -33,7 +33,7 @@ final class PostTest {
   }
 
   @Test
-  void aLetterCountsOnlyFromItsSender() {
+  void anEnvelopeThatNamesAnotherSenderIsIgnored() {
     post.send(MEMBER, LETTER, 0);
 
     assertThat(Post.read(SELF, sent.get(0))).contains(LETTER);

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Members watch what they have agreed on, with the same options. */
+/** Members monitor the agreed masters with the same options. */
 final class SharedPrimariesTest {
 
   private static final Endpoint AT = new Endpoint("::1", 6379);
@@ -29,7 +29,7 @@ final class SharedPrimariesTest {
   }
 
   @Test
-  void aNewMemberIsToldEverything() {
+  void aNewMemberReceivesAllSettings() {
     PrimarySettings settings =
         PrimarySettings.defaults(2)
             .withDownAfterMillis(5_000)
@@ -50,7 +50,7 @@ final class SharedPrimariesTest {
   }
 
   @Test
-  void onlyWhatChangedIsTold() {
+  void onlyChangedSettingsAreApplied() {
     SortedMap<String, String> before = shared(PrimarySettings.defaults(2));
     SortedMap<String, String> after = new TreeMap<>(before);
     SharedPrimaries.set(new Event.Set(0, "m", List.of("Quorum", "3", "rename-command", "a", "b")))

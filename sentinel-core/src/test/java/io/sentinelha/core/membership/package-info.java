@@ -1,4 +1,4 @@
-/** Members of a cluster as they are: sockets, files and engines. */
+/** Tests of the cluster file, the wire format and the shared settings. */
 @NullMarked
 package io.sentinelha.core.membership;
 

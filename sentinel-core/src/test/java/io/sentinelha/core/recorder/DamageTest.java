@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a crash leaves is read as far as it goes; what somebody changed is found. */
+/** A recording truncated by a crash is read up to its end, and corruption is detected. */
 final class DamageTest {
 
   private static final int SCHEMA_BYTES = Shapes.schema(Event.class).length();
@@ -70,7 +70,7 @@ final class DamageTest {
 
   @Test
   @Slow
-  void aByteThatWasChangedIsFoundWhereverItStands() throws IOException {
+  void aChangedByteIsDetectedAtEveryOffset() throws IOException {
     Path file = record(300);
     byte[] whole = Files.readAllBytes(file);
     long events = replay().events();
@@ -99,7 +99,7 @@ final class DamageTest {
   }
 
   @Test
-  void aSegmentThatIsGoneFromTheMiddleIsMissed() throws IOException {
+  void aMissingMiddleSegmentIsReported() throws IOException {
     try (Flight flight = Flight.into(folder, 1)) {
       flight.fly(6_000_000);
     }
@@ -111,7 +111,7 @@ final class DamageTest {
   }
 
   @Test
-  void theFirstSegmentOfALaterLifeThatIsGoneIsMissed() throws IOException {
+  void aMissingFirstSegmentAfterARestartIsReported() throws IOException {
     record(300);
     try (Flight flight = Flight.into(folder, 1)) {
       flight.fly(3_000_000);
@@ -128,7 +128,7 @@ final class DamageTest {
   }
 
   @Test
-  void aLifeOfWhichNothingIsGoneMissesNothing() throws IOException {
+  void aRestartWithoutMissingSegmentsReportsNoGap() throws IOException {
     record(300);
     try (Flight flight = Flight.into(folder, 1)) {
       flight.fly(3_000_000);
@@ -157,15 +157,15 @@ final class DamageTest {
     assertThat(report.problems().get(1)).startsWith("segment-00000004.rec: cannot be read: ");
   }
 
-  /** Of root, whom the tests may run as, no file can be kept; so this is told by its kind. */
+  /** Tests may run as root, which can read every file, so this uses the exception directly. */
   @Test
-  void whoMayNotReadIsToldSoAndWhoMay() {
+  void aPermissionErrorNamesTheRemedy() {
     assertThat(Unreadable.why(new AccessDeniedException("/x/segment-00000001.rec")))
         .isEqualTo("cannot be read: permission denied; run as the user of the supervisor, or root");
   }
 
   @Test
-  void whereThereIsNothingToReplayThatIsSaid() throws IOException {
+  void aMissingRecordingIsReported() throws IOException {
     assertThatThrownBy(this::replay)
         .isInstanceOf(IOException.class)
         .hasMessageContaining(folder.toString())

@@ -23,7 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
-/** An engine with a recorder, and a world that answers most of what it says. */
+/** An engine with a recorder, and fake nodes that answer most of its requests. */
 final class Flight implements AutoCloseable {
 
   private final Recorder recorder;
@@ -107,7 +107,7 @@ final class Flight implements AutoCloseable {
     }
   }
 
-  /** A third of the time, nobody answers. */
+  /** A third of the requests get no reply. */
   private boolean isSilent() {
     return now / 5_000 % 3 == 2;
   }

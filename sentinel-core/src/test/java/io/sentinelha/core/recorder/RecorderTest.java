@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is in the folder, and what never is. */
+/** What a recording contains, and that it never contains passwords. */
 final class RecorderTest {
 
   private static final String VERSION = "1.2.3";
@@ -43,7 +43,7 @@ final class RecorderTest {
   }
 
   @Test
-  void theFolderStaysWithinItsBoundAndWhatIsLeftCanBeReplayed() throws IOException {
+  void theDirectoryStaysWithinItsLimitAndCanBeReplayed() throws IOException {
     try (Flight flight = Flight.into(folder, 1)) {
       flight.fly(12_000_000);
     }
@@ -113,7 +113,7 @@ final class RecorderTest {
   }
 
   @Test
-  void aFolderBelongsToOneRecorder() throws IOException {
+  void aDirectoryBelongsToOneRecorder() throws IOException {
     try (Flight flight = Flight.into(folder)) {
       flight.fly(10);
       assertThatThrownBy(() -> Flight.into(folder))
@@ -130,7 +130,7 @@ final class RecorderTest {
   }
 
   @Test
-  void whatIsNoFolderIsRefusedAtTheStart() throws IOException {
+  void aFileInPlaceOfTheDirectoryIsRefused() throws IOException {
     Path file = Files.writeString(folder.resolve("file"), "");
     assertThatThrownBy(() -> Flight.into(file))
         .isInstanceOf(IOException.class)
@@ -149,7 +149,7 @@ final class RecorderTest {
   }
 
   @Test
-  void whatTheDiskCannotTakeIsMissingAndSaidToBe() throws IOException {
+  void droppedEventsAreReported() throws IOException {
     try (Flight flight = Flight.into(folder, 1)) {
       flight.fly(1_000);
       // More than a segment may hold in one record.

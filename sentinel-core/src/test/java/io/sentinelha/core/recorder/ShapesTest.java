@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the engine takes in, gives out or keeps can be recorded and comes back as it was. */
+/** Every event, effect and state of the engine survives encoding and decoding. */
 final class ShapesTest {
 
   private static final int ROUNDS = 200;
 
-  /** The text of a report and that of a refusal are left out on purpose. */
+  /** The texts of INFO replies and error replies are redacted on purpose. */
   private static final Set<Class<?>> REDACTED =
       Set.of(Event.InfoAnswered.class, Effect.Answer.class);
 
@@ -64,7 +64,7 @@ final class ShapesTest {
   }
 
   @Test
-  void anEventIsTakenForNoOther() {
+  void differentEventsStayDistinct() {
     Output out = new Output(Redaction.done());
     shapes.of(Event.class).write(out, new Event.Saved(5));
     Input in = new Input();
@@ -73,7 +73,7 @@ final class ShapesTest {
   }
 
   @Test
-  void bytesThatNobodyWroteAreRefusedAndNotBelieved() {
+  void corruptBytesAreRejected() {
     Input in = new Input();
     SplittableRandom random = new SplittableRandom(3);
     for (int i = 0; i < 10_000; i++) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What others are told is tried where they would try it. */
+/** The announced address is checked by connecting to it. */
 final class AddressCheckTest {
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -55,7 +55,7 @@ final class AddressCheckTest {
   }
 
   @Test
-  void othersThatComeOverTlsAreToldItsPort() throws Exception {
+  void theTlsPortIsAnnounced() throws Exception {
     try (ServerSocket socket = listen(20_000)) {
       check(new ServerSettings.Tls(socket.getLocalPort(), true, Map.of()))
           .tryAnnounced(announced(0));

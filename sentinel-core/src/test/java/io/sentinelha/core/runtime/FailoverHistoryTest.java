@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The memory of failovers, on a real disk. */
+/** The failover history, on a real disk. */
 final class FailoverHistoryTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -121,7 +121,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void whatWasToldSurvivesARestart() throws Exception {
+  void recordsSurviveARestart() throws Exception {
     remember(account("orders", 1), account("orders", 2), account("users", 3));
 
     try (FailoverHistory again = open()) {
@@ -142,7 +142,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void aReaderSeesWhatWasToldJustNowAndItIsSavedAllTheSame() throws Exception {
+  void aNewRecordIsReadableAtOnceAndStillSaved() throws Exception {
     try (FailoverHistory history = open()) {
       history.take(account("orders", 1));
       assertThat(ids(history, "orders")).containsExactly("orders:1");
@@ -157,7 +157,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void laterNewsOfAnAttemptTakeThePlaceOfEarlierOnes() throws Exception {
+  void anUpdateReplacesTheEarlierRecordOfAnAttempt() throws Exception {
     remember(account("orders", 1, Account.Outcome.UNDER_WAY), account("orders", 1));
     try (FailoverHistory again = open()) {
       assertThat(again.list("orders", 9))
@@ -167,7 +167,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void whatHadNotEndedIsInterruptedAndLaterNewsContinueIt() throws Exception {
+  void anUnfinishedAttemptIsInterruptedUntilAnUpdateArrives() throws Exception {
     remember(account("orders", 1, Account.Outcome.UNDER_WAY));
 
     try (FailoverHistory again = open()) {
@@ -281,7 +281,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void theStateFolderTakesTheHistoryToo() throws Exception {
+  void theHistoryIsStoredInTheStateDirectory() throws Exception {
     Path state = Files.createDirectory(folder.resolve("state"));
     try (FailoverHistory history = open(Bounds.DEFAULT, Optional.of(state))) {
       history.take(account("orders", 1));
@@ -291,7 +291,7 @@ final class FailoverHistoryTest {
   }
 
   @Test
-  void aDiskThatTakesNothingCostsTheMemoryAndNothingElse() throws Exception {
+  void aFailingDiskLosesOnlyTheHistory() throws Exception {
     Path state = Files.createDirectory(folder.resolve("gone"));
     try (FailoverHistory history = open(Bounds.DEFAULT, Optional.of(state))) {
       Files.delete(state);

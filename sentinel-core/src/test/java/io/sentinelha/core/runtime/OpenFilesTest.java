@@ -24,7 +24,7 @@ class OpenFilesTest {
   }
 
   @Test
-  void moreThanCanBeCountedIsNotWanted() {
+  void theLimitFitsAnInt() {
     assertThat(OpenFiles.clients(Long.MAX_VALUE, 0, Long.MAX_VALUE)).isEqualTo(Integer.MAX_VALUE);
   }
 }

@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Effect;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Scripts are run in order, some at once, and again when they ask for it. */
+/** Scripts run in order, with limited concurrency and with retries. */
 final class ScriptQueueTest {
 
   private static final int KILLED = 137;
@@ -32,14 +32,14 @@ final class ScriptQueueTest {
   }
 
   @Test
-  void oneThatFailsIsToldOfAndNotRunAgain() {
+  void aFailedScriptIsReportedAndNotRetried() {
     add("/a");
     assertThat(queue.ended(start(0), 3, 10)).hasValue("/a 0 3");
     assertThat(queue.pending(10)).isEmpty();
   }
 
   @Test
-  void status1AndASignalMeanAgainAfterATimeThatDoubles() {
+  void status1AndSignalsAreRetriedWithBackoff() {
     add("/a");
     assertThat(queue.ended(start(0), 1, 1_000)).isEmpty();
     assertThat(queue.nextTry(1_000)).isEqualTo(30_000);

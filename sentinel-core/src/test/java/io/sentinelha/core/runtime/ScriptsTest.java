@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Scripts are real processes: what they are given and how they end is seen from outside. */
+/** Runs real scripts, and checks their arguments, output and exit handling. */
 final class ScriptsTest {
 
   private static final long PATIENCE_SECONDS = 30;
@@ -65,7 +65,7 @@ final class ScriptsTest {
   }
 
   @Test
-  void relativeNamesStartInTheFolderOfDir() throws Exception {
+  void relativePathsAreResolvedAgainstDir() throws Exception {
     String unused = script("pwd -P > out; exit 3");
     run(60_000, "script");
     assertThat(next(said)).isEqualTo("-script-error script 0 3");
@@ -109,7 +109,7 @@ final class ScriptsTest {
   }
 
   @Test
-  void oneThatAsksForItIsRunAgain() throws Exception {
+  void aScriptThatExitsWith1IsRetried() throws Exception {
     Path out = folder.resolve("out");
     run(
         60_000,
@@ -137,7 +137,7 @@ final class ScriptsTest {
   }
 
   @Test
-  void oneThatTakesTooLongIsEnded() throws Exception {
+  void aScriptThatTimesOutIsKilled() throws Exception {
     run(50, script("exec sleep 600"));
     assertThat(next(said)).startsWith("-script-timeout " + folder.resolve("script") + " ");
     assertThat(next(counts)).isEqualTo("1 0");
@@ -145,7 +145,7 @@ final class ScriptsTest {
   }
 
   @Test
-  void oneThatCannotBeStartedIsToldOf() throws Exception {
+  void aScriptThatCannotStartIsReported() throws Exception {
     run(60_000, folder.resolve("nosuch").toString());
     assertThat(next(said)).isEqualTo("-script-error " + folder.resolve("nosuch") + " 0 2");
   }
