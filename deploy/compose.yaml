@@ -1,16 +1,16 @@
-# One primary, two replicas and three supervisors, to try a failover on one machine:
+# One master, two replicas and three supervisors, to try a failover on one machine:
 #
 #   mvn -B package -DskipTests
 #   docker compose -f deploy/compose.yaml up -d
 #   docker compose -f deploy/compose.yaml kill redis-1
 #   docker compose -f deploy/compose.yaml exec sentinel-1 sentinel masters
 #
-# "cluster status" in place of "masters" shows the supervisors.
+# Use "cluster status" instead of "masters" to list the supervisors.
 #
-# Everybody is found by name: a container may come back with another address, or be made anew without
-# its volume. The name of a supervisor must have a dot, so each has an alias with one.
-# Images: SENTINEL_IMAGE, REDIS_IMAGE; bases of the supervisor's: BUILD_BASE, BASE. CLUSTER_SECRET is
-# the word by which the supervisors know each other.
+# Nodes are addressed by name, because a container may come back with a new address or without its
+# volume. A supervisor's name must contain a dot, hence the aliases. Variables: SENTINEL_IMAGE and
+# REDIS_IMAGE select the images, BUILD_BASE and BASE the supervisor's base images, and
+# CLUSTER_SECRET is the secret with which the supervisors authenticate each other.
 x-redis: &redis
   image: ${REDIS_IMAGE:-redis:7}
   restart: unless-stopped

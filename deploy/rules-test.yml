@@ -1,4 +1,4 @@
-# Each alert is silent before its fault, the only one during it, and silent afterwards.
+# Each alert must be inactive before its fault, the only one firing during it, and inactive after.
 rule_files: [rules.yml]
 evaluation_interval: 1m
 tests:

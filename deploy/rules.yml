@@ -1,9 +1,9 @@
-# Recording and alert rules. What concerns a master is aggregated over its supervisors, so that it
-# alerts once. Test with: promtool test rules deploy/rules-test.yml
+# Recording and alerting rules. Series about a master are aggregated over its supervisors, so each
+# problem alerts once. Test with: promtool test rules deploy/rules-test.yml
 groups:
   - name: sentinel-ha
     rules:
-      # The share of the scraped supervisors that find the master up.
+      # The share of the scraped supervisors that see the master as up.
       - record: master:sentinelha_up:avg
         expr: avg by (job, master_name) (redis_sentinel_master_status)
       - record: master:sentinelha_addresses:count
@@ -48,7 +48,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.master_name }} was failed over. Run: sentinel explain"
-      # A new loss: the gauge keeps its value until the next failover.
+      # Alert only on a new loss, because the gauge keeps its value until the next failover.
       - alert: SentinelWritesLost
         expr: >-
           max by (job, master_name) (sentinelha_last_loss_bytes) > 0

@@ -2,27 +2,27 @@ fullnameOverride: ""
 clusterDomain: cluster.local
 imagePullSecrets: []
 
-# Of the data nodes: any image with redis-server, redis-cli and bash.
+# The data nodes' image: any with redis-server, redis-cli and bash.
 image:
   repository: redis
   tag: "7.4"
   pullPolicy: IfNotPresent
 
-# One password for data nodes and supervisors. Give it here, or name a secret.
+# One password for data nodes and supervisors. Set it here, or name an existing Secret.
 auth:
   enabled: true
   password: ""
   existingSecret: ""
   existingSecretPasswordKey: redis-password
 
-# More lines for redis.conf.
+# Extra lines for redis.conf.
 commonConfiguration: |
   appendonly yes
 
 replica:
   replicaCount: 3 # The master included.
-  # A master with fewer replicas refuses writes. With 0, a master's pod that is replaced without a
-  # hand-over takes writes that are lost: for as long as DNS remembers its former address.
+  # A master with fewer replicas rejects writes. With 0, a master pod that is replaced without a
+  # switchover accepts writes that will be lost, for as long as DNS caches its old address.
   minReplicasToWrite: 1
   podAntiAffinityPreset: hard # hard: one pod per node; soft: where possible.
   nodeSelector: {}
@@ -42,7 +42,7 @@ sentinel:
   failoverTimeout: 60000
   parallelSyncs: 1
   configuration: "" # More lines for sentinel.conf.
-  # A service that always leads to the master. The supervisors get the right to label its pod.
+  # A Service that always points to the master. The supervisors get permission to label its pod.
   masterService: { enabled: true }
   podAntiAffinityPreset: hard
   nodeSelector: {}

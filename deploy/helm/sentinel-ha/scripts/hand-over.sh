@@ -1,9 +1,9 @@
 #!/bin/bash
-# The stop hook of a data pod: a master hands over first, so that no write is lost.
+# The preStop hook of a data pod: a master switches over first, so that no write is lost.
 read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
 
-# A replica that was just replaced is down for the supervisors until DNS knows its new address.
-# The pod has 90 seconds; there is no waiting without a replica or without a supervisor.
+# Retry, because a replaced replica counts as down until DNS has its new address. The pod has 90
+# seconds. Without a replica or a supervisor, exit at once.
 while ((SECONDS < 60)); do
   answered=
   for supervisor in "${supervisors[@]}"; do

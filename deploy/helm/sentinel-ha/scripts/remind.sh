@@ -1,6 +1,6 @@
 #!/bin/bash
-# Tells supervisors that have lost their state which master this data pod has noted. They take that
-# only from each other, so each is told in the name of the one before it.
+# Restores the master saved by this data pod on supervisors that have lost their state. They accept
+# this only from a peer, so each gets a hello message in the name of the previous one.
 set -eu
 read -ra supervisors <"${CONFIG_DIR:-/config}/supervisors"
 note=${DATA_DIR:-/data}/last-master
@@ -16,7 +16,7 @@ if [ "$named" != "$master" ] && [[ $role == master* ]] && [ "${1:-}" != --force 
   exit 1
 fi
 
-# Ends with 0 if the supervisor names the master; else tells it in the name of another one.
+# Returns 0 if the supervisor reports the master; otherwise sends it a hello as a peer.
 remind() {
   local id
   read -r named < <(ask "$1" sentinel get-master-addr-by-name "$MASTER_SET") || true
@@ -27,7 +27,7 @@ remind() {
   return 1
 }
 
-# The first hello only has them look the master's name up, which DNS may take a while to know.
+# The first hello only triggers a DNS lookup of the master, which may take a while to succeed.
 teller=${supervisors[-1]}
 for supervisor in "${supervisors[@]}"; do
   tries=0

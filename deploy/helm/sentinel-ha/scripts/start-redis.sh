@@ -1,12 +1,12 @@
 #!/bin/bash
-# Starts in the role that a majority of the supervisors gives this pod, and never guesses.
+# Starts the server in the role that a majority of the supervisors report, and never guesses.
 set -eu
-# The last that they said, as "epoch host": it shows when they have lost their volumes.
+# Their last answer, as "epoch host". It reveals when the supervisors have lost their volumes.
 note=${DATA_DIR:-/data}/last-master
 
 ask() { timeout 3 redis-cli -e -h "$1" -p 26379 sentinel "$2" "$MASTER_SET"; }
 
-# Prints the epoch of the configuration and the master's host.
+# Prints the configuration epoch and the master's host.
 named_by_majority() {
   local supervisors supervisor fields address said
   local -A votes=()
@@ -24,7 +24,7 @@ named_by_majority() {
   return 1
 }
 
-# Sets $master and notes it, or says why not: status 2 if the supervisors know less than the note.
+# Sets $master and saves it. Returns 2 if the supervisors' epoch is older than the saved one.
 learn_master() {
   local said epoch noted_epoch=0 noted_master=
   if ! said=$(named_by_majority); then
@@ -46,7 +46,7 @@ learn_master() {
 }
 
 until learn_master; do sleep 1; done
-# $$ is the server from here on. While it runs as the master, its note is not in doubt.
+# After exec, $$ is the server. While it runs as the master, its saved answer is authoritative.
 while sleep 5 && kill -0 $$; do
   learn_master || if [ $? = 2 ] && [[ $(timeout 3 redis-cli -h "$OWN_NAME" role) == master* ]]; then
     bash "${0%/*}/remind.sh" || true

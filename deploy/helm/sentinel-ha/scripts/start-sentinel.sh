@@ -1,5 +1,5 @@
 #!/bin/bash
-# The password goes in through standard input, where no list of processes shows it.
+# Pass the password on standard input, so that it does not appear in the process list.
 set -eu
 password=${REDISCLI_AUTH:-}
 password=${password//\\/\\\\}

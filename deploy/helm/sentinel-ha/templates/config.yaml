@@ -5,7 +5,7 @@ metadata:
 data:
   sentinel.conf: | {{- include "ha.sentinelConf" . | nindent 4 }}
   redis.conf: | {{- include "ha.redisConf" . | nindent 4 }}
-  # Here and not in the pods' environment: a change of their number must not restart the data pods.
+  # Not in the pods' environment, so that scaling the supervisors does not restart the data pods.
   supervisors: |
     {{ range until (int .Values.sentinel.replicaCount) }}{{ include "ha.name" $ }}-sentinel-{{ . }}.{{ include "ha.domain" $ }} {{ end }}
   {{- (.Files.Glob "scripts/*").AsConfig | nindent 2 }}

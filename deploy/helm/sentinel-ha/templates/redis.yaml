@@ -9,7 +9,7 @@
           ports: [{ name: redis, containerPort: 6379 }]
           resources: {{ toJson .Values.replica.resources }}
           lifecycle: { preStop: { exec: { command: [bash, /config/hand-over.sh] } } }
-          # No liveness probe: a busy master is for the supervisors to judge.
+          # No liveness probe: the supervisors decide whether a busy master is down.
           readinessProbe:
             periodSeconds: 5
             timeoutSeconds: 3

@@ -23,7 +23,7 @@ kind: Service
 metadata:
   name: {{ include "ha.name" . }}-master
 spec:
-  # A replica that has lost its master is not ready, and must get writes as soon as it is promoted.
+  # A replica without its master is not ready, but must get writes as soon as it is promoted.
   publishNotReadyAddresses: true
   selector: {{- include "ha.labels" (list . "redis") | nindent 4 }}
     sentinelha.io/master: {{ quote .Values.sentinel.masterSet }}

@@ -16,7 +16,7 @@ import io.sentinelha.bench.supervisor.SwitchoverBench;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** The entry point of the measurements. */
+/** Entry point of the benchmarks. */
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,

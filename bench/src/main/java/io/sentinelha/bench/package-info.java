@@ -1,9 +1,7 @@
 /**
- * Measurements from outside, side by side with redis-sentinel: real processes on loopback, driven
- * by plain sockets. Figures are reported as medians and ratios of one run.
- *
- * <p>Must not know the supervisor's classes: it starts programs and speaks to them as anybody
- * could.
+ * Black-box benchmarks against redis-sentinel and redis-server: real processes on loopback, driven
+ * through sockets. Results are medians and ratios of one run. They must not use the supervisor's
+ * classes.
  */
 @NullMarked
 package io.sentinelha.bench;

@@ -4,10 +4,10 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
-/** Waits for conditions of other processes, which can only be asked again and again. */
+/** Polls a condition until it holds or a timeout expires. */
 public final class Await {
 
-  /** A condition that may fail to be asked for while a process comes up or goes down. */
+  /** A condition to poll. An IOException counts as false, since a server may be restarting. */
   @FunctionalInterface
   public interface Condition {
     boolean holds() throws IOException;
@@ -15,12 +15,12 @@ public final class Await {
 
   private static final long PAUSE_NANOS = 10_000_000;
 
-  /** Longer than any server here takes to start and load what it finds. */
+  /** Long enough for any test server to start and load its data. */
   private static final int START_MILLIS = 120_000;
 
   private Await() {}
 
-  /** Waits until a server answers and has loaded everything. */
+  /** Waits until a server has loaded its data and answers PING. */
   public static void ready(int port) {
     until(
         "port " + port + " answers PING",
@@ -32,12 +32,7 @@ public final class Await {
         });
   }
 
-  /**
-   * Waits.
-   *
-   * @throws IllegalStateException if the condition does not hold in time, with the last reason why
-   *     it could not even be asked for
-   */
+  /** Waits for a condition; on timeout throws IllegalStateException with its last I/O error. */
   public static void until(String what, int millis, Condition condition) {
     long end = System.nanoTime() + millis * 1_000_000L;
     String reason = "";

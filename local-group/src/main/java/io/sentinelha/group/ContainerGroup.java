@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A group with a container for each node, through Testcontainers, so that its network can fail. The
- * test must reach container addresses directly, as it does on Linux with a local engine.
+ * A test group with one Docker container per node, which allows network faults. The test must reach
+ * container addresses directly, as on Linux with a local Docker engine.
  */
 public final class ContainerGroup extends LocalGroup<ContainerNode> {
 
-  /** With this line the supervisors know the servers by name, and not by address. */
+  /** With this supervisor directive, the group uses host names instead of IP addresses. */
   public static final String BY_NAME = "sentinel resolve-hostnames yes";
 
   private static final int SERVER_PORT = 6379;
@@ -20,11 +20,11 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
   private static final int FIRST_SUPERVISOR = 21;
 
   /**
-   * What runs in the containers.
+   * The container images.
    *
-   * @param supervisor an image of this product
-   * @param server the same for the bundled server, or one that has redis-server
-   * @param network any image with iptables and sleep, for faults of the network
+   * @param supervisor a Sentinel HA image
+   * @param server the same image for the bundled server, or one with redis-server
+   * @param network any image with iptables and sleep, used to inject network faults
    */
   public record Images(String supervisor, String server, String network) {}
 
@@ -44,7 +44,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
     return start(images, settings, node -> {});
   }
 
-  /** The same, with a chance to give each container mounts, limits or variables. */
+  /** Starts a group; the callback can add mounts, limits or variables to each container. */
   public static ContainerGroup start(
       Images images, GroupSettings settings, Consumer<ContainerNode> beforeStart)
       throws IOException {
@@ -65,8 +65,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
   }
 
   /**
-   * Cuts these nodes off from all the others, until {@link #heal}. The test still reaches both
-   * sides.
+   * Partitions these nodes from the rest until {@link #heal}. The test still reaches both sides.
    */
   public void partition(ContainerNode... side) throws IOException, InterruptedException {
     ContainerNode[] others =
@@ -86,7 +85,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
     super.heal();
   }
 
-  /** Starts a node anew, without its files, with the same name at another address. */
+  /** Replaces a node with an empty one that has the same name and a different address. */
   public ContainerNode replace(ContainerNode old) {
     old.close();
     boolean isServer = servers.contains(old);
@@ -141,7 +140,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
     return node;
   }
 
-  /** Waits until some supervisors name the same new primary, and returns it. */
+  /** Waits until the given supervisors agree on a new master, and returns it. */
   public ContainerNode awaitOtherPrimary(ContainerNode old, int millis, ContainerNode... asked) {
     Await.until(
         "a primary other than " + old.name,

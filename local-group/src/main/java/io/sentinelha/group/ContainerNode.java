@@ -16,13 +16,13 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
-/** A server in a container of its own, with an address that stays, and what can befall it. */
+/** A data node or supervisor in a container with a fixed address, with methods to inject faults. */
 public final class ContainerNode implements Node {
 
   private static final int CONNECT_MILLIS = 500;
   private static final int END_MILLIS = 20_000;
 
-  /** The file belongs to root, and supervisors, which are somebody else, write into theirs. */
+  /** The file is owned by root, but the supervisor runs as another user and must write it. */
   private static final int WRITABLE = 0666;
 
   public final String name;
@@ -34,10 +34,9 @@ public final class ContainerNode implements Node {
   private boolean isPaused;
   private boolean isUnplugged;
 
-  /** Shares the network stack, to change its rules; made when it is first needed. */
+  /** A sidecar in the same network namespace that runs iptables; started on first use. */
   private Optional<GenericContainer<?>> rules = Optional.empty();
 
-  /** A server that is not started yet. */
   ContainerNode(
       String name,
       String networkImage,
@@ -60,7 +59,7 @@ public final class ContainerNode implements Node {
             .withCreateContainerCmdModifier(command -> command.withIpv4Address(address));
   }
 
-  /** A configuration, where it is put, and the command that reads it. */
+  /** A configuration file's path and content, and the command that uses it. */
   record Conf(String file, String text, List<String> command) {}
 
   private static GenericContainer<?> labelled(String image) {
@@ -114,40 +113,37 @@ public final class ContainerNode implements Node {
         && "up".equals(info.get("master_link_status"));
   }
 
-  /** Everything that it printed so far. */
   @Override
   public String output() {
     return container.getLogs();
   }
 
-  /** SIGKILL. */
   @Override
   public void kill() {
     docker().killContainerCmd(id()).exec();
     awaitEnd();
   }
 
-  /** SIGTERM, and waits for the end. */
+  /** Sends SIGTERM and waits for the container to stop. */
   public void terminate() {
     docker().stopContainerCmd(id()).withTimeout(END_MILLIS / 1_000).exec();
   }
 
-  /** Waits until its process has ended, whoever ended it. */
+  /** Waits until the container has stopped. */
   public void awaitEnd() {
     Await.until(name + " has ended", END_MILLIS, () -> !container.isRunning());
   }
 
-  /** Starts it again after its end. */
   @Override
   public void restart() {
-    // Its new life has a new network stack, without rules.
+    // The restarted container has a new network namespace, without the old rules.
     rules.ifPresent(GenericContainer::stop);
     rules = Optional.empty();
     isPaused = false;
     docker().startContainerCmd(id()).exec();
   }
 
-  /** Nothing of it runs, and all its connections stay open. */
+  /** Freezes all its processes; connections stay open. */
   public void pause() {
     isPaused = true;
     docker().pauseContainerCmd(id()).exec();
@@ -158,7 +154,7 @@ public final class ContainerNode implements Node {
     docker().unpauseContainerCmd(id()).exec();
   }
 
-  /** Pulls the cable out. */
+  /** Disconnects the container from the network. */
   public void unplug() {
     isUnplugged = true;
     docker()
@@ -168,7 +164,7 @@ public final class ContainerNode implements Node {
         .exec();
   }
 
-  /** Puts the cable back; the address is the same. */
+  /** Reconnects the container with the same address. */
   public void plug() {
     isUnplugged = false;
     Ipam fixed = new Ipam().withIpv4Address(address);
@@ -180,13 +176,13 @@ public final class ContainerNode implements Node {
         .exec();
   }
 
-  /** Drops all packets from and to other nodes; whoever else talks to this one still can. */
+  /** Drops all packets from and to the given nodes. Other traffic is unaffected. */
   public void cutFrom(ContainerNode... others) throws IOException, InterruptedException {
     rule("-I", "INPUT", "-s", addresses(others), "-j", "DROP");
     rule("-I", "OUTPUT", "-d", addresses(others), "-j", "DROP");
   }
 
-  /** A one-way partition: it cannot call these nodes, but they can call it. */
+  /** Creates a one-way partition: this node cannot connect to the others, but they can to it. */
   public void blockCallsTo(ContainerNode... others) throws IOException, InterruptedException {
     for (ContainerNode other : others) {
       rule(
@@ -221,7 +217,7 @@ public final class ContainerNode implements Node {
         "DROP");
   }
 
-  /** Undoes a pause and every fault of its network. */
+  /** Undoes a pause and all network faults. */
   public void heal() throws IOException, InterruptedException {
     if (isPaused && isAlive()) {
       unpause();

@@ -11,22 +11,18 @@ import java.util.List;
 import java.util.Map;
 import org.testcontainers.DockerClientFactory;
 
-/** The Docker engine of this machine. */
+/** Connects to the local Docker engine, and removes containers left by killed test runs. */
 public final class DockerEngine {
 
-  /** On everything that a test run makes; the value is the process id of the run. */
+  /** Label on everything that a test run creates; the value is its process ID. */
   private static final String OWNER = "io.sentinelha.owner";
 
-  /** Where that id counts: jobs in containers of their own may share one engine. */
+  /** Label with the PID namespace of that ID, since containerized jobs may share one engine. */
   private static final String HOME = "io.sentinelha.pid-namespace";
 
   private DockerEngine() {}
 
-  /**
-   * A client of the engine.
-   *
-   * @throws IllegalStateException if none answers, with what to do about it
-   */
+  /** Returns a Docker client, or throws IllegalStateException if no engine is running. */
   public static DockerClient client() {
     if (!DockerClientFactory.instance().isDockerAvailable()) {
       throw new IllegalStateException(
@@ -35,7 +31,7 @@ public final class DockerEngine {
     return DockerClientFactory.instance().client();
   }
 
-  /** Labels for what this run makes. */
+  /** Returns the labels for this run's containers and networks. */
   public static Map<String, String> labels() {
     return Map.of(OWNER, Long.toString(ProcessHandle.current().pid()), HOME, pidNamespace());
   }
@@ -48,7 +44,7 @@ public final class DockerEngine {
     }
   }
 
-  /** Removes what runs that were killed have left. Those that still work keep theirs. */
+  /** Removes the containers and networks of test runs whose process no longer exists. */
   public static void removeLeftovers() {
     DockerClient client = client();
     List<String> any = List.of(OWNER);
@@ -65,12 +61,12 @@ public final class DockerEngine {
     }
   }
 
-  /** Removes a container in whatever state, with its volumes. */
+  /** Force-removes a container and its volumes. */
   public static void remove(DockerClient client, String container) {
     try {
       client.removeContainerCmd(container).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException e) {
-      assert !container.isEmpty(); // Somebody else was faster.
+      assert !container.isEmpty(); // Another process removed it first.
     }
   }
 

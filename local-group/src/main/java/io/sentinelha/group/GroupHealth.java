@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Tells whether a group is whole, and if a wait fails, why it is not. */
+/** Checks whether a test group is healthy, and adds the supervisors' logs to a timeout. */
 final class GroupHealth {
 
   private static final int LOG_CHARACTERS = 3_000;
@@ -29,10 +29,10 @@ final class GroupHealth {
   }
 
   /**
-   * Returns true if all is well.
+   * Returns true if the group is healthy.
    *
-   * @throws IOException with what is wrong for now
-   * @throws IllegalStateException if a node has ended, so that waiting is of no use
+   * @throws IOException describing the current problem
+   * @throws IllegalStateException if a node has exited, so that waiting is pointless
    */
   boolean check(Node master) throws IOException {
     for (Node server : group.servers) {

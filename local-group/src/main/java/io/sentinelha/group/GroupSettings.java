@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the nodes of a {@link LocalGroup} are configured.
+ * The configuration of a {@link LocalGroup}'s nodes.
  *
- * @param supervisorLines more lines for each sentinel.conf; {@code {n}} stands for the node's
- *     number
- * @param serverLines likewise for each data node
- * @param secrets when everybody must log in
+ * @param supervisorLines extra lines for each sentinel.conf; {@code {n}} is the node's index
+ * @param serverLines the same for each data node
+ * @param secrets passwords, if authentication is required
  */
 public record GroupSettings(
     int downAfterMillis,
@@ -19,11 +18,11 @@ public record GroupSettings(
     List<String> serverLines,
     Optional<Secrets> secrets) {
 
-  /** A failover takes about a second. */
+  /** Settings with which a failover takes about a second. */
   public static final GroupSettings DEFAULT =
       new GroupSettings(1_000, 10_000, List.of(), List.of(), Optional.empty());
 
-  /** Passwords of the default users. Supervisors need an {@code auth-pass} line besides. */
+  /** Passwords of the default users. Supervisors also need an {@code auth-pass} line. */
   public record Secrets(String supervisor, String server) {}
 
   public GroupSettings withDownAfterMillis(int millis) {
@@ -40,7 +39,7 @@ public record GroupSettings(
         downAfterMillis, failoverTimeoutMillis, supervisorLines, List.of(lines), secrets);
   }
 
-  /** The lines of a data node but those that say where it listens; node 0 is the first master. */
+  /** Returns a data node's directives, except bind and port. Node 0 is the initial master. */
   List<String> server(int index, String master) {
     List<String> lines =
         new ArrayList<>(

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Bundled servers and supervisors inside this JVM, on real sockets. Needs nothing installed. Their
- * log goes to the application's SLF4J.
+ * A test group of bundled servers and supervisors that run in this JVM on real sockets. It needs
+ * nothing installed, and logs through SLF4J.
  */
 public final class JvmGroup extends LocalGroup<Node> {
 
@@ -57,7 +57,7 @@ public final class JvmGroup extends LocalGroup<Node> {
         });
   }
 
-  /** A supervisor that wants to end the process ends only itself. */
+  /** Stops only the supervisor where a daemon would exit the process. */
   private record Owner(Runnable end) implements Supervisor.Owner {
     @Override
     public String version() {

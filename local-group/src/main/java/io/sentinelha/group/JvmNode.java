@@ -3,10 +3,10 @@ package io.sentinelha.group;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A node that runs on threads of this JVM. */
+/** A data node or supervisor that runs on threads of this JVM. */
 final class JvmNode implements Node {
 
-  /** Starts one life of a node, and returns what ends it. */
+  /** Starts the node and returns the action that stops it. */
   interface Launcher {
     Runnable launch(String conf, Runnable whenItWantsToEnd) throws Exception;
   }
@@ -56,7 +56,7 @@ final class JvmNode implements Node {
   public synchronized void restart() throws IOException {
     kill();
     try {
-      // Not on the node's own thread, for which the end waits.
+      // Stop it from another thread, because stopping waits for the node's own.
       stop =
           Optional.of(
               launcher.launch(

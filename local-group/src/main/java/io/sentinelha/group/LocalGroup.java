@@ -15,12 +15,12 @@ import java.util.stream.Stream;
 
 /**
  * A real master with two replicas and its supervisors, for tests. Start one as {@link JvmGroup},
- * {@link ProcessGroup} or {@link ContainerGroup}. A wait that takes too long throws an {@link
- * IllegalStateException} with the reason and the end of each supervisor's log.
+ * {@link ProcessGroup} or {@link ContainerGroup}. A wait that times out throws {@link
+ * IllegalStateException} with the reason and the tail of each supervisor's log.
  */
 public abstract class LocalGroup<N extends Node> implements AutoCloseable {
 
-  /** The name under which the master is watched. */
+  /** The name under which the master is monitored. */
   public static final String NAME = "mymaster";
 
   public static final int NODES = 3;
@@ -42,7 +42,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
 
   abstract N startSupervisor(int index) throws IOException;
 
-  /** Replicas are linked first, so that the supervisors find them in the master's first report. */
+  /** Connects the replicas first, so that supervisors find them in the master's first INFO. */
   final void open(int supervisorCount) throws IOException {
     try {
       for (int i = 0; i < NODES; i++) {
@@ -71,7 +71,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     return settings.secrets();
   }
 
-  /** A connection to a node, logged in. */
+  /** Opens an authenticated connection to a node. */
   public final RespClient connect(Node node) throws IOException {
     Optional<String> password =
         secrets()
@@ -79,12 +79,12 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     return RespClient.open(node.host(), node.port(), CONNECT_MILLIS, password);
   }
 
-  /** {@code redis://host:port} of the present master. */
+  /** Returns {@code redis://host:port} of the current master. */
   public final URI masterUri() {
     return URI.create("redis://" + address(master()));
   }
 
-  /** For a client that asks the supervisors, in the form that Lettuce reads. */
+  /** Returns a Sentinel URI in Lettuce's format. */
   public final String sentinelUri() {
     return "redis-sentinel://" + String.join(",", sentinelAddresses()) + "#" + NAME;
   }
@@ -98,12 +98,12 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     return node.host() + ":" + node.port();
   }
 
-  /** The data node that a majority of the supervisors name; waits until there is one. */
+  /** Waits until a majority of the supervisors report the same master, and returns it. */
   public final N master() {
     return awaitMaster("a majority names one master", node -> true);
   }
 
-  /** Waits until a majority names another master, and returns that. */
+  /** Waits until a majority reports a different master, and returns it. */
   public final N awaitFailover(N former) {
     return awaitMaster("a master other than " + former.name(), node -> !node.equals(former));
   }
@@ -132,7 +132,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     }
   }
 
-  /** The data node that one supervisor names. */
+  /** Returns the master according to one supervisor. */
   public final N masterAt(Node supervisor) throws IOException {
     try (RespClient client = connect(supervisor)) {
       String named =
@@ -153,11 +153,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     return master;
   }
 
-  /**
-   * Changes the master without losing a write, and returns the new one.
-   *
-   * @throws IOException with the supervisor's reason if it refuses
-   */
+  /** Performs a switchover and returns the new master; throws IOException if it is rejected. */
   public final N switchover() throws IOException {
     N former = master();
     try (RespClient client =
@@ -170,7 +166,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
     return awaitFailover(former);
   }
 
-  /** Undoes every fault, starts what has ended, and waits until the group is healthy. */
+  /** Undoes all faults, restarts stopped nodes, and waits until the group is healthy. */
   public void heal() throws IOException, InterruptedException {
     for (N node : nodes()) {
       if (!node.isAlive()) {
@@ -181,9 +177,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
         "the group is healthy", PATIENCE_MILLIS, () -> health.check(masterAt(supervisors.get(0))));
   }
 
-  /**
-   * Waits until all supervisors name this master and see everybody, and both replicas follow it.
-   */
+  /** Waits until all supervisors see this master and all nodes, and both replicas are connected. */
   public final void awaitHealthy(N master) {
     health.await("the group is healthy", PATIENCE_MILLIS, () -> health.check(master));
   }

@@ -9,20 +9,20 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives each JUnit test that has a {@link LocalGroup} parameter a fresh group, and ends it after
- * the test. A group that {@code @BeforeAll} asks for serves the whole class.
+ * A JUnit extension that starts a fresh group for each test with a {@link LocalGroup} parameter,
+ * and closes it afterwards. A group requested by {@code @BeforeAll} serves the whole class.
  */
 public final class LocalGroupExtension
     implements ParameterResolver, AfterEachCallback, AfterAllCallback {
 
   private final Callable<? extends LocalGroup<?>> starter;
 
-  /** With a {@link JvmGroup}; for {@code @ExtendWith}. */
+  /** Uses a {@link JvmGroup}; for {@code @ExtendWith}. */
   public LocalGroupExtension() {
     this(JvmGroup::start);
   }
 
-  /** With any group; for {@code @RegisterExtension}. */
+  /** Uses any kind of group; for {@code @RegisterExtension}. */
   public LocalGroupExtension(Callable<? extends LocalGroup<?>> starter) {
     this.starter = starter;
   }
@@ -46,7 +46,7 @@ public final class LocalGroupExtension
     return group;
   }
 
-  /** JUnit closes stored values by itself only from 5.13 on. */
+  /** JUnit closes stored values automatically only since 5.13. */
   @Override
   public void afterEach(ExtensionContext context) {
     if (store(context).remove(this) instanceof LocalGroup<?> group) {

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ports and configuration files of a group on loopback, a folder for each node. */
+/** Assigns ports and writes the configuration files of a loopback group, one directory per node. */
 final class LoopbackFiles {
 
   static final String HOST = "127.0.0.1";
 
-  /** Where one node lives. */
+  /** A node's port, directory and configuration file. */
   record Place(String name, int port, Path home, Path conf) {}
 
   private final Path folder;

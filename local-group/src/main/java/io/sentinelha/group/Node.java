@@ -13,13 +13,13 @@ public interface Node extends AutoCloseable {
 
   boolean isAlive();
 
-  /** Ends it without a hand-over, and returns when it has ended. */
+  /** Stops the node abruptly, without a switchover, and waits until it has stopped. */
   void kill() throws InterruptedException;
 
-  /** Starts it again, on the files that it left. */
+  /** Starts the node again with its existing files. */
   void restart() throws IOException, InterruptedException;
 
-  /** What it has logged so far. */
+  /** Returns its log output so far. */
   String output() throws IOException;
 
   @Override

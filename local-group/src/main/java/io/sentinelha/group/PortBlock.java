@@ -11,10 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Ports that belong to this process until it ends, as far as others of this user claim theirs the
- * same way: tests that run side by side stop and start servers, and none may find the port of a
- * server free that another one is about to start. The claim is a lock of a file, which the system
- * gives back however the process ends.
+ * A port range reserved for this process by a file lock, which the OS releases at exit. It keeps
+ * parallel test runs of one user from taking the port of each other's stopped servers.
  */
 public final class PortBlock {
 
@@ -25,7 +23,7 @@ public final class PortBlock {
 
   private final int lowest;
 
-  /** Holds the lock for as long as it is open. */
+  /** Holds the lock while it is open. */
   private final FileChannel claim;
 
   private PortBlock(int lowest, FileChannel claim) {
@@ -33,11 +31,7 @@ public final class PortBlock {
     this.claim = claim;
   }
 
-  /**
-   * Claims one that nobody has.
-   *
-   * @throws IllegalStateException if there is none
-   */
+  /** Claims a free block, or throws IllegalStateException if none is left. */
   static PortBlock claim() {
     return claim(
         Path.of(
@@ -72,7 +66,7 @@ public final class PortBlock {
     }
   }
 
-  /** The lowest port of {@value #SIZE}. */
+  /** Returns the first of the block's {@value #SIZE} ports. */
   int lowest() {
     if (!claim.isOpen()) {
       throw new IllegalStateException("the claim of the ports from " + lowest + " is gone");

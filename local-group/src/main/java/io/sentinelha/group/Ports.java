@@ -8,24 +8,19 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Free ports below those that the system gives to outgoing connections, so that a stopped server
- * finds its port free when it starts again. They come from a {@link PortBlock}, so that another
- * program of ours does not take them meanwhile.
+ * Allocates free ports from this process's {@link PortBlock}. They lie below the ephemeral range,
+ * so a stopped server finds its port still free when it restarts.
  */
 public final class Ports {
 
   private static final PortBlock BLOCK = PortBlock.claim();
 
-  /** No port twice for long: one that was found free is taken only when its server starts. */
+  /** Rotates through the block, because an allocated port looks free until its server starts. */
   private static final AtomicInteger NEXT = new AtomicInteger();
 
   private Ports() {}
 
-  /**
-   * Returns ports of loopback that nobody listens at, each another.
-   *
-   * @throws IllegalStateException if there are not so many
-   */
+  /** Returns distinct free loopback ports, or throws IllegalStateException if too few are free. */
   public static List<Integer> free(int count) {
     List<Integer> found = new ArrayList<>();
     for (int tries = 0; found.size() < count; tries++) {
@@ -45,7 +40,7 @@ public final class Ports {
     try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.isBound();
     } catch (IOException e) {
-      return false; // Somebody is there.
+      return false;
     }
   }
 }

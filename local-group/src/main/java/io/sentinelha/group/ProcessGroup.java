@@ -12,24 +12,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A group of processes on loopback: any mix of this product, redis-server and redis-sentinel. */
+/** A test group of local processes: any mix of Sentinel HA, redis-server and redis-sentinel. */
 public final class ProcessGroup extends LocalGroup<ServerProcess> {
 
-  /** Three data nodes that are redis-server. */
+  /** Command lines for three redis-server data nodes. */
   public static final List<List<String>> REDIS_SERVERS = alike(List.of("redis-server", "{conf}"));
 
   private static final int CONNECT_MILLIS = 500;
 
   /**
-   * How a group is set up.
+   * The programs and settings of a group.
    *
-   * @param supervisors the command line of each supervisor; {@code {conf}} stands for its
-   *     configuration file
-   * @param servers the command line of each data node, likewise; the first is the first primary
-   * @param downAfterMillis of the primary
-   * @param failoverTimeoutMillis of the primary
-   * @param moreLines for every supervisor's configuration
-   * @param secrets when everybody must log in
+   * @param supervisors each supervisor's command line; {@code {conf}} is its configuration file
+   * @param servers the same for each data node; the first is the initial master
+   * @param moreLines extra lines for every supervisor's configuration
+   * @param secrets passwords, if authentication is required
    */
   public record Setup(
       List<List<String>> supervisors,
@@ -78,7 +75,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     return Collections.nCopies(NODES, command);
   }
 
-  /** Returns when the group is healthy. Files and logs go into the folder, and stay there. */
+  /** Returns when the group is healthy. Files and logs stay in the directory afterwards. */
   public static ProcessGroup start(Setup setup, Path folder) throws IOException {
     ProcessGroup group = new ProcessGroup(setup, folder);
     group.open(setup.supervisors.size());
@@ -102,7 +99,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     return ServerProcess.start(words, place.home(), place.name(), place.port());
   }
 
-  /** Lets paused processes go on, too. */
+  /** Also resumes paused processes. */
   @Override
   public void heal() throws IOException, InterruptedException {
     for (ServerProcess node : nodes()) {
@@ -114,7 +111,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     primaryPort = master().port;
   }
 
-  /** The master as last awaited; unlike {@link #master} it asks nobody. */
+  /** Returns the last awaited master. Unlike {@link #master}, it queries no supervisor. */
   public ServerProcess primary() {
     return server(primaryPort);
   }
@@ -127,11 +124,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     primaryPort = port;
   }
 
-  /**
-   * Ends a supervisor in order and starts another program on its configuration file and port.
-   *
-   * @param command as in {@link Setup}
-   */
+  /** Stops a supervisor cleanly and starts another command, as in {@link Setup}, in its place. */
   public void replaceSupervisor(int index, List<String> command)
       throws IOException, InterruptedException {
     supervisors.get(index).terminate(PATIENCE_MILLIS / 1_000);
@@ -146,22 +139,12 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     awaitHealthy(PATIENCE_MILLIS);
   }
 
-  /**
-   * Waits until everybody agrees and all replicas follow the present primary.
-   *
-   * @throws IllegalStateException if that takes longer, with what the supervisors printed, or
-   *     somebody ended, with what that one printed
-   */
+  /** Waits until the group is healthy with {@link #primary} as its master. */
   public void awaitHealthy(int millis) {
     awaitHealth(millis, () -> true);
   }
 
-  /**
-   * As {@link #awaitHealthy}, with whichever primary the supervisors name by then.
-   *
-   * @param calm must hold at the same time
-   * @return the port of the primary, which is the group's from then on
-   */
+  /** Waits until the group is healthy with any master and {@code calm} holds; returns its port. */
   public int awaitSettled(int millis, Await.Condition calm) {
     awaitHealth(
         millis,
@@ -178,24 +161,24 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     health.await("the group is healthy", millis, () -> first.holds() && health.check(primary()));
   }
 
-  /** A connection to a data node, logged in. */
+  /** Opens an authenticated connection to a data node. */
   public RespClient serverAt(int port) throws IOException {
     return RespClient.open(port, CONNECT_MILLIS, setup.secrets.map(Secrets::server));
   }
 
-  /** A connection to a supervisor, logged in. */
+  /** Opens an authenticated connection to a supervisor. */
   public RespClient supervisorAt(int port) throws IOException {
     return RespClient.open(port, CONNECT_MILLIS, setup.secrets.map(Secrets::supervisor));
   }
 
-  /** Whether a server of this group follows another and is connected to it. */
+  /** Returns true if a server of this group is a connected replica of the given master. */
   public boolean follows(int port, int primary) throws IOException {
     try (RespClient client = serverAt(port)) {
       return isLinked(client, primary);
     }
   }
 
-  /** Whether a server follows another and is connected to it. */
+  /** Like {@link #follows}, for any local server without a password. */
   public static boolean isLinked(int port, int primary) throws IOException {
     try (RespClient client = new RespClient(port, CONNECT_MILLIS)) {
       return isLinked(client, primary);
@@ -209,12 +192,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
         && "up".equals(info.get("master_link_status"));
   }
 
-  /**
-   * Waits until all supervisors name one and the same other primary, which is the group's from then
-   * on.
-   *
-   * @return its port
-   */
+  /** Waits until all supervisors agree on a new master, remembers it, and returns its port. */
   public int awaitSwitch(int millis) {
     int old = primaryPort;
     Set<Integer> named = new HashSet<>();
@@ -234,7 +212,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     return primaryPort;
   }
 
-  /** Where a supervisor says that the primary is; empty when it does not answer. */
+  /** Returns the master's port according to a supervisor, or empty if it knows none. */
   public static Optional<Integer> primaryAt(RespClient supervisor) throws IOException {
     List<RespValue> reply =
         RespClient.elements(supervisor.call("SENTINEL", "get-master-addr-by-name", NAME));

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A temporary folder that goes with all that is in it. */
+/** A temporary directory that is deleted, with its contents, on close. */
 public record Scratch(Path folder) implements AutoCloseable {
 
   public static Scratch create() throws IOException {

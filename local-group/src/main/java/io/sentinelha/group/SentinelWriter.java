@@ -17,20 +17,19 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * One client that writes one key after the other to the primary that the supervisors name. On an
- * error, or while an answer is overdue, it asks them anew; an overdue answer is given up as soon as
- * another primary is named. It does not log in, so it writes nothing to a group with passwords.
+ * A test client that writes one key at a time to the current master, and records each
+ * acknowledgement. After an error or an overdue reply it asks the supervisors again, and it
+ * abandons the reply if the master has changed. It does not authenticate.
  */
 public final class SentinelWriter implements AutoCloseable {
 
-  /** A write that was acknowledged. */
   public record Acknowledged(long sequence, long nanos, int port) {}
 
   private static final int OVERDUE_MILLIS = 20;
   private static final long POLL_NANOS = 2_000_000;
   private static final int CONNECT_MILLIS = 100;
 
-  /** Keys that are asked for at once. */
+  /** Keys per MGET. */
   private static final int ASKED = 1_000;
 
   private final String prefix;
@@ -44,25 +43,17 @@ public final class SentinelWriter implements AutoCloseable {
   private volatile boolean stopped;
   private int turn;
 
-  /** One that writes as fast as it is answered. */
+  /** Starts writing at full speed. */
   public SentinelWriter(List<Integer> supervisors, String prefix) {
     this(supervisors, prefix, 0);
   }
 
-  /**
-   * One that writes at a steady rate, where the data must stay few.
-   *
-   * @param pauseNanos from one write to the next; 0 for no rest
-   */
+  /** Starts writing once every {@code pauseNanos}; 0 means at full speed. */
   public SentinelWriter(List<Integer> supervisors, String prefix, long pauseNanos) {
     this(supervisors, prefix, pauseNanos, OVERDUE_MILLIS);
   }
 
-  /**
-   * One with a patience of its own.
-   *
-   * @param overdueMillis how long it waits for an answer before it asks the supervisors anew
-   */
+  /** As above; asks the supervisors again if a reply takes over {@code overdueMillis}. */
   public SentinelWriter(
       List<Integer> supervisors, String prefix, long pauseNanos, int overdueMillis) {
     this(
@@ -73,7 +64,7 @@ public final class SentinelWriter implements AutoCloseable {
         overdueMillis);
   }
 
-  /** One that writes to a group at a steady rate. */
+  /** Starts writing to a group at a steady rate. */
   public SentinelWriter(LocalGroup<?> group, String prefix, Duration pause) {
     this(
         group.supervisors().stream().map(node -> new InetSocketAddress(node.host(), node.port())),
@@ -107,18 +98,18 @@ public final class SentinelWriter implements AutoCloseable {
         while (!stopped && hint.isEmpty()) {
           client.send("SET", key(++sequence), Long.toString(sequence));
           hint = settle(client, target.get(), sequence);
-          // What a late wake-up costs is made up for, a failover is not.
+          // Catch up after a late wake-up, but not after a failover.
           due = Math.max(due + pauseNanos, System.nanoTime() - pauseNanos);
           LockSupport.parkNanos(due - System.nanoTime());
         }
       } catch (IOException e) {
         failed(String.valueOf(e.getMessage()));
-        LockSupport.parkNanos(POLL_NANOS); // Asked again where the primary is.
+        LockSupport.parkNanos(POLL_NANOS); // Then look up the master again.
       }
     }
   }
 
-  /** Waits for the answer; gives it up when another primary is named, which is returned. */
+  /** Waits for the reply. Returns the new master instead if it changes meanwhile. */
   private Optional<InetSocketAddress> settle(RespClient client, InetSocketAddress at, long sequence)
       throws IOException {
     while (!stopped) {
@@ -164,7 +155,7 @@ public final class SentinelWriter implements AutoCloseable {
           ? Optional.of(new InetSocketAddress(words.get(0), Integer.parseInt(words.get(1))))
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // Another one is asked the next time.
+      return Optional.empty(); // The next call asks another supervisor.
     }
   }
 
@@ -172,31 +163,29 @@ public final class SentinelWriter implements AutoCloseable {
     return new RespClient(to.getHostString(), to.getPort(), CONNECT_MILLIS);
   }
 
-  /** The key of a write. */
   public String key(long sequence) {
     return prefix + ":" + sequence;
   }
 
-  /** How many writes were answered with the word that no replica may have them. */
+  /** Counts the UNCONFIRMED replies: writes that may not have reached a replica. */
   public long unconfirmed() {
     return unconfirmed.get();
   }
 
-  /** How often a write or a connection failed so far, by what the server or the system said. */
+  /** Counts failed writes and connections by error message. */
   public Map<String, Long> errors() {
     synchronized (errors) {
       return Map.copyOf(errors);
     }
   }
 
-  /** How many writes were acknowledged so far. */
+  /** Counts the acknowledged writes. */
   public int count() {
     synchronized (acknowledged) {
       return acknowledged.size();
     }
   }
 
-  /** The write that was acknowledged last. */
   public Optional<Acknowledged> latest() {
     synchronized (acknowledged) {
       return acknowledged.isEmpty()
@@ -205,14 +194,13 @@ public final class SentinelWriter implements AutoCloseable {
     }
   }
 
-  /** All writes acknowledged so far. */
   public List<Acknowledged> acknowledged() {
     synchronized (acknowledged) {
       return List.copyOf(acknowledged);
     }
   }
 
-  /** The first write acknowledged elsewhere after a moment. */
+  /** Returns the first write that a different server acknowledged after the given time. */
   public Optional<Acknowledged> firstElsewhere(int port, long afterNanos) {
     synchronized (acknowledged) {
       for (int i = acknowledged.size() - 1; i >= 0; i--) {
@@ -226,7 +214,7 @@ public final class SentinelWriter implements AutoCloseable {
     }
   }
 
-  /** The acknowledged writes that a server does not have, in their order. */
+  /** Returns the acknowledged writes that are missing on a server, in order. */
   public List<Acknowledged> missingOn(int port) throws IOException {
     return missingOn(LoopbackFiles.HOST, port);
   }

@@ -12,15 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A server as a process of its own. Its output goes into a file of its folder. It never outlives
- * this JVM's orderly end.
- */
+/** A server that runs as a child process, logs to a file, and is killed when this JVM exits. */
 public final class ServerProcess implements Node {
 
   private static final int END_SECONDS = 60;
 
-  /** One hook ends them all: a hook for each would start thousands of threads at the end. */
+  /** One shutdown hook kills them all; a hook per process could start thousands of threads. */
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
 
   static {
@@ -42,11 +39,7 @@ public final class ServerProcess implements Node {
     this.process = launch();
   }
 
-  /**
-   * Starts a server.
-   *
-   * @param folder its working directory; made if missing
-   */
+  /** Starts a server in the given working directory, which is created if missing. */
   public static ServerProcess start(List<String> command, Path folder, String name, int port)
       throws IOException {
     Files.createDirectories(folder);
@@ -56,7 +49,7 @@ public final class ServerProcess implements Node {
   private Process launch() throws IOException {
     File out = folder.resolve(name + ".out").toFile();
     ProcessBuilder builder = new ProcessBuilder(command);
-    // What the environment says about a cluster is not meant for this group.
+    // Keep the user's cluster variables away from this server.
     builder.environment().keySet().removeIf(Variables::isPersonal);
     Process started =
         builder
@@ -93,19 +86,19 @@ public final class ServerProcess implements Node {
     return port;
   }
 
-  /** SIGKILL: no last words. */
+  /** Sends SIGKILL and waits for the exit. */
   @Override
   public void kill() throws InterruptedException {
     process.destroyForcibly();
     process.waitFor();
   }
 
-  /** SIGKILL without waiting for the end, for whoever takes the time from the signal on. */
+  /** Sends SIGKILL without waiting, for callers that measure time from the signal. */
   public void killNow() {
     process.destroyForcibly();
   }
 
-  /** SIGSTOP: everything stays open and nothing answers. */
+  /** Sends SIGSTOP: connections stay open, but nothing replies. */
   public void pause() throws IOException, InterruptedException {
     signal("STOP");
   }
@@ -122,7 +115,7 @@ public final class ServerProcess implements Node {
     }
   }
 
-  /** SIGTERM, then waits; returns the exit status. */
+  /** Sends SIGTERM, waits, and returns the exit status. */
   public int terminate(int seconds) throws InterruptedException {
     process.destroy();
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
@@ -131,14 +124,14 @@ public final class ServerProcess implements Node {
     return process.exitValue();
   }
 
-  /** Starts the same command again after it ended. */
+  /** Waits for the process to exit, then runs the same command again. */
   @Override
   public void restart() throws IOException, InterruptedException {
     var unused = waitForEnd(END_SECONDS);
     process = launch();
   }
 
-  /** Waits for the end by itself; returns the exit status. */
+  /** Waits for the process to exit, and returns its status. */
   public int waitForEnd(int seconds) throws InterruptedException {
     if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
       throw new IllegalStateException(name + " did not end within " + seconds + " s");
@@ -146,10 +139,9 @@ public final class ServerProcess implements Node {
     return process.exitValue();
   }
 
-  /** Whatever the process printed so far. */
   @Override
   public String output() throws IOException {
-    // It may be in the middle of a character, which a strict reader would take for damage.
+    // The file may end in a partial character, which Files.readString would reject.
     return new String(Files.readAllBytes(folder.resolve(name + ".out")), StandardCharsets.UTF_8);
   }
 
@@ -168,7 +160,7 @@ public final class ServerProcess implements Node {
     return 0;
   }
 
-  /** Ends it whatever it does, and returns when it has: it may write into its folder until then. */
+  /** Kills the process and waits, so that its directory can be deleted afterwards. */
   @Override
   public void close() {
     end(process);

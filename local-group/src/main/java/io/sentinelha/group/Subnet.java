@@ -6,14 +6,12 @@ import java.util.Random;
 import org.testcontainers.containers.Network;
 
 /**
- * A network with addresses that we give: they stay with a container that is killed and started
- * again, and the engine's host reaches them directly.
- *
- * @param prefix the first three numbers
+ * A Docker network with fixed addresses, which survive container restarts and are reachable from
+ * the host. The prefix is the first three octets.
  */
 record Subnet(Network network, String prefix) implements AutoCloseable {
 
-  /** Half of what is set aside for tests of networks, so that nothing real is shadowed. */
+  /** Half of the RFC 2544 benchmarking range, so that no real network is shadowed. */
   private static final String RANGE = "198.18.";
 
   private static final int SUBNETS = 256;
@@ -28,7 +26,7 @@ record Subnet(Network network, String prefix) implements AutoCloseable {
       } catch (DockerException e) {
         if (tries == TRIES) {
           throw e;
-        } // Another network has it; the next choice may be free.
+        } // The range is in use; try another.
       }
     }
   }
@@ -43,7 +41,7 @@ record Subnet(Network network, String prefix) implements AutoCloseable {
                         .withLabels(DockerEngine.labels())
                         .withIpam(new Ipam().withConfig(range)))
             .build();
-    network.getId(); // It is made when it is first asked for.
+    network.getId(); // Creates the network.
     return network;
   }
 

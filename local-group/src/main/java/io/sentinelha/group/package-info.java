@@ -1,4 +1,4 @@
-/** Starts real groups for tests, benches and the demo, and lets things go wrong in them. */
+/** Starts real groups for tests, benchmarks and the demo, and injects faults into them. */
 @NullMarked
 package io.sentinelha.group;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Who may read and who may give orders. Orders need the token. Reading needs it when clients need a
- * password, so that HTTP tells nobody more than RESP would.
+ * Authorizes HTTP requests. Changes always need the bearer token. Reads need it if RESP clients
+ * need a password, so that HTTP reveals no more than RESP.
  */
 public final class Access {
 
@@ -30,7 +30,7 @@ public final class Access {
     this.isOpenToAll = isOpenToAll;
   }
 
-  /** Reads the token, if a file is named. */
+  /** Reads the token file, if one is configured. */
   public static Access of(
       Optional<Path> tokenFile, Supplier<CompletableFuture<Boolean>> isOpenToAll)
       throws IOException {

@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The routes that tell what a supervisor sees, and those that give it orders. */
+/** The HTTP API: routes that report a supervisor's state, and routes that control failovers. */
 public final class Api {
 
   private static final long SWITCHOVER_MILLIS = 10_000;
 
-  /** Below the time that a connection has for its answer. */
+  /** Shorter than the connection's response timeout. */
   private static final long LONGEST_SWITCHOVER_MILLIS = 25_000;
 
   private static final long PAUSE_SECONDS = 300;
@@ -43,8 +43,8 @@ public final class Api {
   }
 
   /**
-   * Ready once every master has been heard or found down. A lost quorum does not count: clients
-   * must still be told where the master is.
+   * Ready once every master has replied to INFO or is marked as down. A lost quorum does not
+   * matter, because clients still need the master's address.
    */
   Page readiness() {
     long unknown =

@@ -9,18 +9,18 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Published events for HTTP clients: the recent ones first, then each as it happens. */
+/** Distributes published events to HTTP clients: the recent ones first, then each new one. */
 final class EventFeed {
 
   private static final int RECENT = 100;
 
-  /** Half of the connections, so that open browser tabs cannot keep Prometheus out. */
+  /** Half of the connection limit, so that open browser tabs cannot lock Prometheus out. */
   private static final int MOST_READERS = 32;
 
-  /** An event with its time of day. */
+  /** An event with its wall-clock time. */
   record Item(long timeMillis, Notice notice) {
 
-    /** As a server-sent event. JSON has no line ends, so a name cannot begin another event. */
+    /** Formats a server-sent event. JSON escapes line breaks, so a name cannot inject an event. */
     String frame() {
       ObjectNode json = JsonNodeFactory.instance.objectNode();
       json.put("timeMillis", timeMillis)
@@ -42,11 +42,7 @@ final class EventFeed {
     readers.forEach(reader -> reader.accept(item));
   }
 
-  /**
-   * Returns false when there are too many readers.
-   *
-   * @param reader called on the engine's thread, so it must only hand the item on
-   */
+  /** Adds a reader, or returns false at the limit. It runs on the engine thread: do not block. */
   synchronized boolean add(Consumer<Item> reader) {
     if (readers.size() == MOST_READERS) {
       return false;

@@ -20,9 +20,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What stays visible of a failover that began and ended between two scrapes. Only its leader counts
- * it, so that a sum over all supervisors counts it once. Every counter exists from the start:
- * Prometheus sees no increase in a series that begins with 1.
+ * Counters and timers for failovers, which may begin and end between two scrapes. Only the leader
+ * counts a failover, so a sum over all supervisors counts it once. All series start at 0, because
+ * Prometheus sees no increase in a series that starts at 1.
  */
 final class FailoverMeters {
 
@@ -33,7 +33,7 @@ final class FailoverMeters {
           .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
-  /** Accounts are told again as more becomes known, but only the last few of each master. */
+  /** Bounds the deduplication map. Only each master's latest records are ever reported again. */
   private static final int REMEMBERED = 10_000;
 
   private record Switch(String trigger, long timeMillis) {}
@@ -58,7 +58,7 @@ final class FailoverMeters {
     Stream.of(Account.Vote.State.values()).forEach(this::votes);
   }
 
-  /** On the engine's thread. */
+  /** Called on the engine thread. */
   void count(Account account) {
     if (account.outcome() != Outcome.SWITCHED && account.outcome() != Outcome.ABORTED) {
       return;
@@ -99,7 +99,7 @@ final class FailoverMeters {
     }
   }
 
-  /** Of the masters that are still watched. */
+  /** Returns the time of the last switch for each master that is still monitored. */
   GaugeSnapshot lastSwitches(Set<String> watched) {
     switches.keySet().retainAll(watched);
     GaugeSnapshot.Builder gauge =

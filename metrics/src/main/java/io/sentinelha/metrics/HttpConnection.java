@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client of the HTTP endpoint. It may ask again after it took the answer; whoever goes on
- * asking without taking answers is sent away, because these would pile up here.
+ * Handles one HTTP connection with keep-alive. A client that sends a request before it has read the
+ * previous response is disconnected, so responses cannot pile up.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing cannot fail in a way that matters.
 final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
@@ -42,11 +42,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
   private boolean counted;
   private boolean answering;
 
-  /**
-   * A client that is not connected yet.
-   *
-   * @param connections how many there are, shared by all
-   */
+  /** Takes the counter of open connections, which all handlers share. */
   HttpConnection(Pages pages, HttpEndpoint.Bounds bounds, AtomicInteger connections) {
     this.pages = pages;
     this.bounds = bounds;
@@ -75,7 +71,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     }
   }
 
-  /** From now on the client has so much time for a request and its answer. */
+  /** Restarts the timeout for one request and its response. */
   private void expect(ChannelHandlerContext ctx) {
     if (deadline != null) {
       deadline.cancel(false);
@@ -87,7 +83,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   protected void channelRead0(ChannelHandlerContext ctx, HttpObject part) {
-    // What follows the headers is of no interest to a page.
+    // No route reads a request body.
     if (!(part instanceof HttpRequest request)) {
       return;
     }
@@ -197,6 +193,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    ctx.close(); // A client that went away, or spoke nonsense: nobody needs to hear of it.
+    ctx.close(); // A disconnect or a malformed request is not worth logging.
   }
 }

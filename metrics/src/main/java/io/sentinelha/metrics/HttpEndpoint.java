@@ -22,30 +22,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Serves the {@link Pages}. One thread serves all; a client that is slow, or does not finish its
- * request, keeps nobody waiting.
+ * The HTTP server for metrics, health checks, the API and the status page. It uses one non-blocking
+ * thread, so a slow client delays no other.
  */
 public final class HttpEndpoint implements AutoCloseable {
 
-  /** Whether the supervisor works, and one line that says how. */
+  /** The result of a health check, with a one-line description. */
   public record Health(boolean ok, String text) {}
 
   /**
-   * Where and how to listen.
+   * The listen address and TLS setup.
    *
-   * @param port 0 for any free one
-   * @param tls asked for each connection, because certificates are replaced
+   * @param port 0 for any free port
+   * @param tls called for each connection, because certificates can be reloaded
    */
   public record Address(String host, int port, Optional<Supplier<SslContext>> tls) {}
 
   /**
-   * How much clients may take.
+   * Resource limits, all positive.
    *
-   * @param lineBytes longest request line; positive
-   * @param headerBytes all headers of a request together; positive
-   * @param connections at once, more are closed at once; positive
-   * @param patience a client that has not sent a whole request and taken the whole answer within
-   *     this time is cut off; positive
+   * @param lineBytes maximum length of the request line
+   * @param headerBytes maximum size of all headers of a request
+   * @param connections maximum number of open connections; further ones are closed
+   * @param patience time allowed to send a request and read its response
    */
   record Bounds(int lineBytes, int headerBytes, int connections, Duration patience) {
     static final Bounds DEFAULT = new Bounds(4 << 10, 8 << 10, 64, Duration.ofSeconds(30));
@@ -62,11 +61,7 @@ public final class HttpEndpoint implements AutoCloseable {
     this.listener = listener;
   }
 
-  /**
-   * Opens the endpoint.
-   *
-   * @throws IOException if the address cannot be listened on, naming it
-   */
+  /** Starts listening, or throws an IOException that names the address. */
   public static HttpEndpoint open(
       Address address, SupervisorMetrics metrics, Supplier<Health> health, Api api)
       throws IOException {

@@ -16,11 +16,11 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Writes events to one client until it hangs up or falls behind. */
+/** Streams server-sent events to one client until it disconnects or falls behind. */
 @SuppressWarnings("FutureReturnValueIgnored") // A write that fails closes the channel.
 final class HttpEventStream implements Consumer<EventFeed.Item> {
 
-  /** Proxies close connections that are quiet for long. */
+  /** Keeps proxies from closing an idle stream. */
   private static final long HEARTBEAT_SECONDS = 15;
 
   private static final int MOST_UNSENT_BYTES = 256 << 10;
@@ -31,7 +31,7 @@ final class HttpEventStream implements Consumer<EventFeed.Item> {
     this.channel = channel;
   }
 
-  /** To be called on the channel's thread; returns false when there are too many streams. */
+  /** Call on the channel's event loop. Returns false if too many streams are open. */
   static boolean open(Channel channel, EventFeed feed) {
     HttpEventStream stream = new HttpEventStream(channel);
     if (!feed.add(stream)) {
@@ -63,7 +63,7 @@ final class HttpEventStream implements Consumer<EventFeed.Item> {
 
   @Override
   public void accept(EventFeed.Item item) {
-    // The channel is closed, and this reader removed, before its thread stops taking tasks.
+    // Safe at shutdown: closing the channel removes this reader before the event loop stops.
     channel.eventLoop().execute(() -> write(item.frame()));
   }
 

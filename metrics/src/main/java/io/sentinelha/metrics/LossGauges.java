@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What each primary's last failover cost, or its last restart without one. There is no series for
- * what is not known: 0 means that nothing was lost.
+ * Gauges for the writes lost in each master's last failover or restart. An unknown value has no
+ * series, so 0 always means that nothing was lost.
  */
 final class LossGauges {
 

@@ -3,12 +3,12 @@ package io.sentinelha.metrics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** An answer to a request, with the headers that only it has. */
+/** An HTTP response: status, content type, body and any extra headers. */
 record Page(int status, String type, String text, Map<String, String> headers) {
 
   static final String TEXT_TYPE = "text/plain; charset=utf-8";
 
-  /** Has no end: the connection is handed to the {@link EventFeed}. */
+  /** Marks the endless event stream; the connection is then handed to the {@link EventFeed}. */
   static final Page EVENTS = new Page(200, "text/event-stream", "");
 
   Page(int status, String type, String text) {

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is served under which path. */
+/** Routes HTTP requests by path. */
 final class Pages {
 
   private static final Logger log = LoggerFactory.getLogger(Pages.class);
@@ -30,7 +30,7 @@ final class Pages {
     return metrics.feed();
   }
 
-  /** Never fails: a failure is a page too. */
+  /** Never completes exceptionally: a failure becomes an error response. */
   CompletableFuture<Page> answer(Request request) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(this::route)

@@ -6,12 +6,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a client asked for.
+ * A parsed HTTP request. Missing headers are empty strings.
  *
- * @param path its segments, decoded; one empty segment for the root
+ * @param path the decoded segments; one empty segment for the root
  * @param query the first value of each parameter
- * @param accept the header; empty if there is none
- * @param authorization likewise
  */
 record Request(
     String method,
@@ -45,7 +43,7 @@ record Request(
     return method + " " + path;
   }
 
-  /** A parameter cannot be used; the message is for the client. */
+  /** An invalid parameter; the message is sent to the client. */
   static final class Malformed extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** The files of the page at the root. They hold no data: the script asks for it. */
+/** Serves the static files of the status page. Its script fetches the data from the API. */
 final class StatusPage {
 
   private static final Map<String, String> TYPES =

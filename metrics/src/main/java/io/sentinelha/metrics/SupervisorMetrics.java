@@ -30,8 +30,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * All meters of one supervisor. Labels come from closed lists: names of events and commands of this
- * software, never what a client sent.
+ * The Prometheus metrics of one supervisor. Label values come from fixed sets, such as event and
+ * command names, and never from client input.
  */
 public final class SupervisorMetrics implements SupervisorObserver, AutoCloseable {
 
@@ -62,7 +62,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     Duration.ofSeconds(5)
   };
 
-  /** Shown as zero from the beginning, so that their first occurrence is an increase. */
+  /** Registered at 0, so that Prometheus sees their first occurrence as an increase. */
   private static final Set<String> EXPECTED_EVENTS =
       Set.of(
           "+sdown",
@@ -135,7 +135,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     gc.bindTo(registry);
   }
 
-  /** Without those of Micrometer's meters whose names break the rules of Prometheus. */
+  /** Omits the Micrometer meters whose names break Prometheus naming rules. */
   private static PrometheusMeterRegistry newRegistry() {
     PrometheusMeterRegistry made = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     made.config()
@@ -144,7 +144,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     return made;
   }
 
-  /** Processor time under the name that every Prometheus client has for it. */
+  /** Adds CPU time under the standard Prometheus name. */
   private void bindProcessor() {
     new ProcessorMetrics().bindTo(registry);
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
@@ -155,12 +155,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     }
   }
 
-  /**
-   * Begins to show the state of a supervisor.
-   *
-   * @param clock the clock of the view's moments, in milliseconds
-   * @param version of this software
-   */
+  /** Adds the gauges for a supervisor's state. The clock is the view's, in milliseconds. */
   public void watch(Supplier<SupervisorView> view, LongSupplier clock, String version) {
     registry.getPrometheusRegistry().register(new ViewCollector(view, clock, version));
     registry
@@ -168,26 +163,17 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
         .register((Collector) () -> failovers.lastSwitches(view.get().primaries().keySet()));
   }
 
-  /**
-   * The form in which a client gets the figures: OpenMetrics if it names that, otherwise the older
-   * text format, which everything reads.
-   *
-   * @param accept the HTTP header of this name
-   */
+  /** Picks OpenMetrics if the Accept header lists it, and otherwise the classic text format. */
   static String negotiate(String accept) {
     return accept.contains("application/openmetrics-text") ? OPEN_METRICS : TEXT;
   }
 
-  /** Everything, in the text format of Prometheus. */
+  /** Returns all metrics in the Prometheus text format. */
   public String scrape() {
     return scrape(TEXT);
   }
 
-  /**
-   * Everything.
-   *
-   * @param type as {@link #negotiate} told it
-   */
+  /** Returns all metrics in the content type that {@link #negotiate} chose. */
   String scrape(String type) {
     return registry.scrape(type);
   }

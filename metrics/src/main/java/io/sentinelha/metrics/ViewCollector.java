@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Gauges made from one view per scrape, so that they fit each other and a primary that is no longer
- * watched is gone at once. What redis_exporter shows of a Sentinel has its names and labels here,
- * so that dashboards made for it work without it.
+ * Builds gauges from one snapshot of the supervisor per scrape, so they are consistent and a
+ * removed master disappears at once. The {@code redis_} metrics have the names and labels of
+ * redis_exporter, so its dashboards work unchanged.
  */
 final class ViewCollector implements MultiCollector {
 

@@ -1,8 +1,6 @@
 /**
- * Figures for Prometheus: meters fed by the supervisor's observer, gauges read from its published
- * view at the moment of a scrape, and the HTTP endpoint that serves them. Decides nothing.
- *
- * <p>Used by {@code sentinel-cli}; the supervisor does not know it.
+ * Prometheus metrics and the HTTP endpoint. Meters are fed by the supervisor's observer, and gauges
+ * are read from its view at scrape time. The supervisor does not depend on this package.
  */
 @NullMarked
 package io.sentinelha.metrics;

@@ -1,4 +1,4 @@
-// The status page. Whatever comes from the supervisor enters the page as text, never as markup.
+// The status page. Data from the supervisor is always inserted as text, never as markup.
 
 const REFRESH_MILLIS = 1000;
 const PATIENCE_MILLIS = 5000;

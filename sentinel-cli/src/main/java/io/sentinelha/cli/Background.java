@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Running in the background. A Java process cannot fork itself, so the same program is started once
- * more, in a session of its own, without a terminal and with {@code daemonize no} behind its
- * arguments.
+ * Implements {@code daemonize yes}. A JVM cannot fork, so this starts the same program again under
+ * {@code setsid}, with {@code --daemonize no} appended.
  */
 final class Background {
 
@@ -23,12 +22,10 @@ final class Background {
   private Background() {}
 
   /**
-   * Starts it and waits a moment, so that a failure at the start is reported to whoever asked.
+   * Starts the daemon and waits briefly, so that a startup failure reaches the caller.
    *
-   * @param daemon the command
-   * @param options of the command itself
-   * @param arguments the file and directives
-   * @param input what was read of the configuration from standard input; it is read once more
+   * @param daemon the subcommand, {@code run} or {@code server}
+   * @param input configuration read from standard input, which is passed on to the child
    */
   static int start(String daemon, List<String> arguments, List<String> options, KeptInput input)
       throws InterruptedException {
@@ -41,7 +38,7 @@ final class Background {
     boolean endsInDash = input.wasAsked() && command.get(command.size() - 1).equals("-");
     command.addAll(command.size() - (endsInDash ? 1 : 0), List.of("--daemonize", "no"));
     try {
-      // The caller's own may be a pipe whose reader waits for its end.
+      // Do not inherit stderr: if it is a pipe, its reader would wait until the daemon exits.
       Path errors = Files.createTempFile("sentinel", ".err");
       Process child =
           new ProcessBuilder(command)
@@ -72,7 +69,7 @@ final class Background {
     }
   }
 
-  /** The other process would find such a file empty, and run without its passwords. */
+  /** The child would read nothing from a drained pipe, and start without its passwords. */
   private static void requireReadableTwice(List<String> arguments) {
     String file = arguments.isEmpty() ? "" : arguments.get(0);
     if (file.equals("/dev/stdin") || (new File(file).exists() && !new File(file).isFile())) {

@@ -17,7 +17,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Reads a configuration and says what it means, or everything that is wrong with it. */
+/**
+ * The {@code check-config} command: validates a sentinel.conf and prints a summary or all errors.
+ */
 @Command(
     name = "check-config",
     mixinStandardHelpOptions = true,

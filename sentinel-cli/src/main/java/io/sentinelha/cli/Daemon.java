@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
-/** A supervisor with what belongs to it in a process of its own: metrics, pid file, systemd. */
+/** A running supervisor with its HTTP endpoint, metrics, pid file and systemd notifications. */
 final class Daemon implements AutoCloseable {
 
   private final Supervisor supervisor;
@@ -38,16 +38,11 @@ final class Daemon implements AutoCloseable {
     this.manager = manager;
   }
 
-  /**
-   * Starts everything.
-   *
-   * @param recording what to record, if anything
-   * @param end called when a client orders the end
-   */
+  /** Starts the supervisor; {@code end} runs when a client sends SHUTDOWN. */
   static Daemon start(ConfigFile file, Optional<Recorder.Settings> recording, Runnable end) {
     SentinelConfig config = file.config();
     ServerSettings.Metrics http = config.server().metrics();
-    // Meters that nobody can scrape would only cost memory and time.
+    // Without an HTTP port the metrics cannot be scraped, so do not collect them.
     Optional<SupervisorMetrics> metrics =
         http.port() == 0 ? Optional.empty() : Optional.of(new SupervisorMetrics());
     SupervisorObserver observer = metrics.isPresent() ? metrics.get() : SupervisorObserver.NONE;
@@ -105,7 +100,7 @@ final class Daemon implements AutoCloseable {
 
     @Override
     public IntConsumer exit() {
-      // Not System.exit: that waits for the very threads that may be in the way.
+      // Not System.exit, which waits for shutdown hooks that may be blocked.
       return Runtime.getRuntime()::halt;
     }
 

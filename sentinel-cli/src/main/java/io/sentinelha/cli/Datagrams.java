@@ -8,9 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Sends datagrams to Unix sockets, which the Java library cannot: that is how a process talks to
- * systemd and to syslog. Never waits: what a receiver has no room for is lost. Safe for all
- * threads.
+ * Sends datagrams to the Unix sockets of systemd and syslog, which the JDK cannot do. Thread-safe
+ * and non-blocking: a datagram is dropped if the receiver's buffer is full.
  */
 final class Datagrams implements AutoCloseable {
 
@@ -23,20 +22,19 @@ final class Datagrams implements AutoCloseable {
     this.socket = socket;
   }
 
-  /** A sender; empty where this machine has no native transport. */
+  /** Returns empty if Netty's native transport is unavailable. */
   static Optional<Datagrams> open() {
-    // Asking also loads what the socket needs.
+    // This call also loads the native library.
     return Epoll.isAvailable()
         ? Optional.of(new Datagrams(Socket.newSocketDomainDgram()))
         : Optional.empty();
   }
 
   /**
-   * Sends a text; what is beyond 8 KiB is cut off.
+   * Sends a text, truncated to 8 KiB.
    *
-   * @param path of the receiver's socket; a leading zero character stands for a name that is in no
-   *     file system
-   * @throws IOException if nobody receives there, or it has no room now
+   * @param path a leading NUL selects the abstract socket namespace
+   * @throws IOException if there is no receiver or its buffer is full
    */
   synchronized void send(String path, String text) throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -53,7 +51,7 @@ final class Datagrams implements AutoCloseable {
     try {
       socket.close();
     } catch (IOException e) {
-      // It is of no use any more, in whatever state.
+      // The socket is unusable either way.
       assert !socket.isOpen();
     }
   }

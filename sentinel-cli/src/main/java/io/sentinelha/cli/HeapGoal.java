@@ -7,11 +7,11 @@ import java.util.Timer;
 import java.util.TimerTask;
 
 /**
- * Keeps the data server's heap near what is alive in it. Left alone, ZGC lets garbage grow up to
- * the largest heap; it works towards {@code SoftMaxHeapSize} instead, which is moved here.
+ * Keeps the data server's heap close to its live size by adjusting ZGC's {@code SoftMaxHeapSize}.
+ * Otherwise ZGC lets garbage grow up to the maximum heap size.
  */
 final class HeapGoal {
-  /** Set by the launcher together with its choice of the collector. */
+  /** System property that the launcher sets when it selects ZGC. */
   private static final String WANTED = "sentinel.heap-goal";
 
   private static final long ROOM_FOR_GARBAGE = 64 << 20;

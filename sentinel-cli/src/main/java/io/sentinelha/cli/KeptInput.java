@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Standard input, with a copy of what was read of it for a process that takes over. */
+/** Wraps standard input and keeps a copy of the bytes read, to pass on to a daemonized child. */
 final class KeptInput extends InputStream {
 
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();

@@ -9,9 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Appends to a file that is opened for each message, as Redis does: whoever moves or deletes the
- * file, logrotate for instance, finds the next message in a new one and need not tell anybody. A
- * message that cannot be written is lost.
+ * Appends log messages to a file and reopens it for each message, as Redis does, so log rotation
+ * needs no signal. A message that cannot be written is dropped.
  */
 final class LogFileAppender extends AppenderBase<ILoggingEvent> {
 
@@ -32,13 +31,9 @@ final class LogFileAppender extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  /**
-   * Writes a text behind what is there; an empty one shows whether that is possible.
-   *
-   * @throws IOException if it is not
-   */
+  /** Appends a text. Writing an empty text checks that the file is writable. */
   void write(String text) throws IOException {
-    // Not through a channel: that would lose what a thread says that has been interrupted.
+    // Not a FileChannel, which would drop the message of an interrupted thread.
     try (FileOutputStream out = new FileOutputStream(file.toFile(), true)) {
       out.write(text.getBytes(StandardCharsets.UTF_8));
     }

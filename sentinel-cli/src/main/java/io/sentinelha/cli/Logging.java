@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Sends the log where the configuration says, in Redis' own form. */
+/** Configures Logback from the Redis directives loglevel, logfile and syslog-*. */
 final class Logging {
 
   private Logging() {}
@@ -28,16 +28,12 @@ final class Logging {
     configure(settings, SyslogAppender.SOCKET);
   }
 
-  /**
-   * Begins to log.
-   *
-   * @param syslog where the machine's syslog listens
-   */
+  /** Starts logging; {@code syslog} is the path of the syslog socket. */
   static void configure(ServerSettings settings, String syslog) {
     configure(settings.logging(), settings.daemon().directory(), syslog);
   }
 
-  /** As {@link #configure(ServerSettings)}; the file is looked for in a folder. */
+  /** Starts logging, and resolves a relative log file against the directory. */
   static void configure(ServerSettings.Logging logging, Path folder) {
     configure(logging, folder, SyslogAppender.SOCKET);
   }
@@ -100,7 +96,7 @@ final class Logging {
     }
   }
 
-  /** What is logged of this software; libraries speak up only when something is wrong. */
+  /** Sets the level of this product's loggers. Libraries log only warnings and errors. */
   static void level(LogLevel level) {
     LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
     Level own =

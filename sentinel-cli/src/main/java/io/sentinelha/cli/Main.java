@@ -32,7 +32,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
 
-/** The entry point. */
+/** Entry point of the {@code sentinel} program: parses arguments and runs a subcommand. */
 @Command(
     name = "sentinel",
     mixinStandardHelpOptions = true,
@@ -113,7 +113,7 @@ final class Main implements Runnable {
   public static void main(String[] args) {
     List<String> words = withRun(List.of(args));
     if (isDaemon(words)) {
-      // A machine that returns with another address must be found: its names are looked up anew.
+      // Disable the DNS cache: a host may come back with a different address.
       Security.setProperty("networkaddress.cache.ttl", "0");
       Security.setProperty("networkaddress.cache.negative.ttl", "0");
       OrderlyEnd.PROCESS.install();
@@ -131,7 +131,7 @@ final class Main implements Runnable {
     return !words.isEmpty() && (words.get(0).equals(RUN) || words.get(0).equals(SERVER));
   }
 
-  /** Runs one command line, prints to these, and returns the exit status. */
+  /** Runs one command line with the given output streams, and returns the exit status. */
   static int run(List<String> args, PrintWriter out, PrintWriter err) {
     return run(args, line -> line.setOut(out).setErr(err));
   }
@@ -150,9 +150,7 @@ final class Main implements Runnable {
     return new CommandLine(new Main());
   }
 
-  /**
-   * The named command by itself: making all the others would take longer than most commands run.
-   */
+  /** Builds only the named subcommand. Building all takes longer than most commands run. */
   private static Optional<CommandLine> alone(List<String> words) {
     String name = words.isEmpty() ? "" : words.get(0);
     return command(name)
@@ -173,9 +171,8 @@ final class Main implements Runnable {
   }
 
   /**
-   * {@code sentinel FILE ...} means {@code sentinel run FILE ...}, so that the program can stand in
-   * for redis-sentinel as it is called by scripts and unit files; so does an option of {@code run}
-   * before the file.
+   * Inserts {@code run} if the arguments start with a file or with an option of {@code run}, so
+   * that scripts and unit files written for redis-sentinel work unchanged.
    */
   private static List<String> withRun(List<String> args) {
     if (args.isEmpty() || !(isFile(args.get(0), args) || isOfRun(args.get(0)))) {

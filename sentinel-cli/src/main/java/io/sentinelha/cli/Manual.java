@@ -8,12 +8,12 @@ import java.util.Locale;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 
-/** Writes man pages and shell completion from the commands' own help, when a release is made. */
+/** Generates man pages and bash completion from the picocli help, for release packages. */
 final class Manual {
 
   private Manual() {}
 
-  /** Takes the folder that becomes {@code share}. */
+  /** Takes the package's {@code share} directory as its argument. */
   public static void main(String[] args) throws IOException {
     CommandLine all = Main.allCommands();
     write(all, Files.createDirectories(Path.of(args[0], "man", "man1")));

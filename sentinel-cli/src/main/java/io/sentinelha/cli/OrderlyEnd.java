@@ -8,13 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * What SIGTERM and SIGINT do to a daemon. The Java runtime would end with status 143 or 130, which
- * service managers take for a failure, whatever the daemon did meanwhile. Here it ends itself in
- * good order, with a status of its own, from the first moment of the program on.
+ * Turns SIGTERM and SIGINT into a clean shutdown with the daemon's own exit status. By default the
+ * JVM exits with 143 or 130, which service managers treat as a failure.
  */
 final class OrderlyEnd {
 
-  /** The one process that there is. */
   static final OrderlyEnd PROCESS = new OrderlyEnd();
 
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -24,29 +22,24 @@ final class OrderlyEnd {
 
   private OrderlyEnd() {}
 
-  /** To be called first: until it is, signals end the process as the runtime wants it. */
+  /** Call this first: until then, signals get the JVM's default handling. */
   void install() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::carryOut, "end"));
   }
 
-  /**
-   * From now on there is something to be ended in order.
-   *
-   * @param how asks for the end; returns at once
-   * @param patience how long that may take at most, in milliseconds
-   */
+  /** Registers a non-blocking shutdown request, and how many milliseconds shutdown may take. */
   synchronized void by(Runnable how, long patience) {
     request = how;
     patienceMillis = patience;
   }
 
   /**
-   * For a daemon that holds data: each signal only asks for the end, which may take any time or be
-   * refused. A shutdown hook hears the first signal alone, so it is the second choice.
+   * Registers a shutdown request that may take any time or be refused, as for the data server.
+   * Prefers signal handlers, because a shutdown hook runs only for the first signal.
    */
   void onlyBy(Runnable how) {
     by(how, Long.MAX_VALUE);
-    try { // By reflection, because the compiler's warning about these classes cannot be turned off.
+    try { // Reflection avoids a compiler warning that cannot be suppressed.
       Class<?> signal = Class.forName("sun.misc.Signal");
       Class<?> handler = Class.forName("sun.misc.SignalHandler");
       Object asks =
@@ -68,7 +61,7 @@ final class OrderlyEnd {
     }
   }
 
-  /** Everything has ended, be it because a signal came or not. */
+  /** Records that the program has finished, with or without a signal. */
   void ended(int withStatus) {
     status = withStatus;
     ended.countDown();
@@ -88,7 +81,7 @@ final class OrderlyEnd {
   private boolean hasEndedOnRequest() throws InterruptedException {
     synchronized (this) {
       if (request == null) {
-        Runtime.getRuntime().halt(0); // Nothing has begun, and nothing will.
+        Runtime.getRuntime().halt(0); // Nothing has started, so there is nothing to stop.
         return true;
       }
       request.run();

@@ -8,17 +8,17 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The file that holds the process id while the process runs. */
+/** Writes the pid file at startup and deletes it at shutdown. */
 record PidFile(Optional<Path> path) implements AutoCloseable {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
-  /** Writes it if one is configured. Failing to is worth a warning, as in Redis, not the end. */
+  /** Writes the file if one is configured. As in Redis, a failure only logs a warning. */
   static PidFile write(ServerSettings.Daemon daemon) {
     return write(daemon.directory(), daemon.pidFile());
   }
 
-  /** As {@link #write(ServerSettings.Daemon)}: this name in a folder; none if it is empty. */
+  /** Writes the named file in a directory; an empty name disables it. */
   static PidFile write(Path folder, String name) {
     if (name.isEmpty()) {
       return new PidFile(Optional.empty());

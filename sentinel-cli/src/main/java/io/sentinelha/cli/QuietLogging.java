@@ -6,8 +6,8 @@ import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /**
- * Silence until a daemon has read its configuration and calls {@link Logging}; the other commands
- * speak for themselves. In code because reading a file of XML would take a tenth of every start.
+ * Turns logging off until a daemon configures {@link Logging}; other commands print their own
+ * output. Parsing a logback.xml instead would add a tenth to the startup time.
  */
 public final class QuietLogging extends ContextAwareBase implements Configurator {
 

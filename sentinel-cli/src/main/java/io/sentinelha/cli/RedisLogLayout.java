@@ -13,8 +13,8 @@ import java.util.Locale;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * One line per message as Redis Sentinel writes it, for the log shippers and scripts that take it
- * apart: {@code 4711:X 22 Nov 2026 10:11:12.345 # +sdown master orders 10.0.0.1 6379}.
+ * Formats log lines as Redis Sentinel does, for tools that parse them: {@code 4711:X 22 Nov 2026
+ * 10:11:12.345 # +sdown master orders 10.0.0.1 6379}.
  */
 final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
 
@@ -37,7 +37,7 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
     return line.toString();
   }
 
-  /** What is said, with the key-value pairs behind it, fit to be one line. */
+  /** Returns the message and its key-value pairs as a single line. */
   static String message(ILoggingEvent event) {
     StringBuilder text = new StringBuilder();
     appendPrintable(text, event.getFormattedMessage());
@@ -52,7 +52,7 @@ final class RedisLogLayout extends LayoutBase<ILoggingEvent> {
     return text.toString();
   }
 
-  /** Strangers' words are in some messages: they must not look like a line of ours. */
+  /** Escapes control characters, so that untrusted input cannot forge a log line. */
   private static void appendPrintable(StringBuilder line, String text) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs an engine on what a supervisor recorded, and shows what it decides. */
+/** The {@code replay} command: feeds a recording to the engine and compares its decisions. */
 @Command(
     name = "replay",
     mixinStandardHelpOptions = true,
@@ -53,7 +53,7 @@ import picocli.CommandLine.Spec;
     })
 final class ReplayCommand implements Callable<Integer> {
 
-  /** Always with milliseconds, so that the columns stand below each other. */
+  /** Always prints milliseconds, so that columns line up. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -94,7 +94,7 @@ final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  /** What the replay is written on. */
+  /** Prints the replay as text or as JSON. */
   private interface Paper extends Replay.Listener {
     void sum(ReplayReport report);
   }
@@ -110,7 +110,7 @@ final class ReplayCommand implements Callable<Integer> {
       out.println(TIME.format(when) + " " + event + " " + details);
     }
 
-    /** Values are JSON, so a line break in a text cannot break the line. */
+    /** Values are printed as JSON, so a line break inside one is escaped. */
     @Override
     public void onInput(Instant when, String name, JsonNode fields) {
       StringBuilder line = new StringBuilder(TIME.format(when)).append(" < ").append(name);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The daemon. */
+/** The {@code run} command: runs a supervisor until it is shut down. */
 @Command(
     name = "run",
     mixinStandardHelpOptions = true,
@@ -63,14 +63,14 @@ final class RunCommand implements Callable<Integer> {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
 
-  /** Far more than it takes, and less than service managers wait before they kill. */
+  /** Ample for a shutdown, and shorter than a service manager's wait before SIGKILL. */
   private static final long LONGEST_END_MILLIS = 8_000;
 
   private static final String STATE_DIR = "--state-dir";
   private static final String RECORD = "--record";
   private static final String RECORD_MAX = "--record-max-megabytes";
 
-  /** Those that no other command has. */
+  /** Options that only this command has, and that therefore imply {@code run}. */
   static final List<String> OPTIONS = List.of(STATE_DIR, RECORD, RECORD_MAX);
 
   @Spec private CommandSpec spec;
@@ -130,7 +130,7 @@ final class RunCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Whoever puts one of these behind FILE, where directives stand, means the same. */
+  /** Extracts this command's options from among the directives after FILE. */
   private void takeOwnOptions() {
     stateDirectory = take(STATE_DIR).map(Path::of).or(() -> stateDirectory);
     recordFolder = take(RECORD).or(() -> recordFolder);
@@ -149,7 +149,7 @@ final class RunCommand implements Callable<Integer> {
     return value;
   }
 
-  /** The same options once more, for another process. */
+  /** Returns this command's options as arguments for a daemonized child. */
   private List<String> ownOptions() {
     List<String> all = new ArrayList<>();
     stateDirectory.ifPresent(dir -> all.addAll(List.of(STATE_DIR, dir.toString())));

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** The bundled server. */
+/** The {@code server} command: runs the bundled data server until it is shut down. */
 @Command(
     name = "server",
     mixinStandardHelpOptions = true,
@@ -82,13 +82,13 @@ final class ServerCommand implements Callable<Integer> {
     return status.get();
   }
 
-  /** Whoever reads the process id may send a signal at once. */
+  /** Installs signal handlers first: a reader of the pid file may send a signal at once. */
   private static PidFile acceptSignals(DataServer server, Path folder, ServerConfig config) {
     OrderlyEnd.PROCESS.onlyBy(server::requestEnd);
     return PidFile.write(folder, config.word("pidfile").orElse(""));
   }
 
-  /** The server itself refuses what is wrong in these. */
+  /** Invalid values fall back to defaults here; the server rejects them when it starts. */
   private static ServerSettings.Logging logging(ServerConfig config) {
     return new ServerSettings.Logging(
         config.word("loglevel").map(ServerCommand::level).orElse(LogLevel.NOTICE),

@@ -7,10 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Tells systemd how the process is doing, by datagrams to the socket that it names in the
- * environment. Silent when it names none.
- */
+/** Sends sd_notify messages to systemd. Does nothing unless NOTIFY_SOCKET is set. */
 final class ServiceManager {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
@@ -26,12 +23,7 @@ final class ServiceManager {
     return of(supervised, System.getenv(VARIABLE));
   }
 
-  /**
-   * The manager of this process.
-   *
-   * @param path its socket; a leading @ stands for the zero byte of a name that is in no file
-   *     system; null or empty for none
-   */
+  /** Takes the socket path, null or empty for none. A leading @ means the abstract namespace. */
   static ServiceManager of(Supervision supervised, @Nullable String path) {
     boolean wanted = supervised == Supervision.SYSTEMD || supervised == Supervision.AUTO;
     if (path == null || path.isEmpty()) {

@@ -12,15 +12,15 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Sends each message to the machine's syslog, in the form in which the C library does: {@code
- * <132>Nov 22 10:11:12 redis[4711]: +sdown master orders 10.0.0.1 6379}. While syslog does not
- * listen or has no room, messages are lost, as with Redis.
+ * Sends log messages to the local syslog in the C library's format: {@code <132>Nov 22 10:11:12
+ * redis[4711]: +sdown master orders 10.0.0.1 6379}. As in Redis, messages are dropped while syslog
+ * is down or its buffer is full.
  */
 final class SyslogAppender extends AppenderBase<ILoggingEvent> {
 
   static final String SOCKET = "/dev/log";
 
-  // What the numbers of a priority mean is settled by RFC 3164.
+  // Facility and severity codes of RFC 3164.
   private static final int USER = 1;
   private static final int LOCAL0 = 16;
   private static final int WARNING = 4;
@@ -44,7 +44,7 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
     this.tag = ' ' + settings.syslogIdent() + '[' + ProcessHandle.current().pid() + "]: ";
   }
 
-  /** An appender that is not started; empty where this machine has no native transport. */
+  /** Returns an unstarted appender, or empty if the native transport is unavailable. */
   static Optional<SyslogAppender> of(String path, ServerSettings.Logging settings) {
     return Datagrams.open().map(datagrams -> new SyslogAppender(path, datagrams, settings));
   }
@@ -62,7 +62,7 @@ final class SyslogAppender extends AppenderBase<ILoggingEvent> {
     }
   }
 
-  /** As Redis maps its levels. */
+  /** Maps levels as Redis does. */
   private static int severity(Level level) {
     return switch (level.toInt()) {
       case Level.ERROR_INT, Level.WARN_INT -> WARNING;

@@ -19,8 +19,8 @@ import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads a process through what it usually does, while its runtime records a class archive. Each
- * kind of process gets its own: all of an archive counts as resident memory, used or not.
+ * Runs a typical workload while the JVM records a class-data archive for faster startup. Each kind
+ * of process has its own archive, because a whole archive counts as resident memory.
  */
 final class Training {
 
@@ -37,9 +37,7 @@ final class Training {
     this.folder = folder;
   }
 
-  /**
-   * Takes the kind (run, server or ask), then the recording runtime's command up to the main class.
-   */
+  /** Takes the kind (run, server or ask), then the java command without the main class. */
   public static void main(String[] args) throws IOException, InterruptedException {
     try (Scratch scratch = Scratch.create()) {
       Training training = new Training(List.of(args).subList(1, args.length), scratch.folder());
@@ -78,7 +76,7 @@ final class Training {
     }
   }
 
-  /** Writers wait for those who only hear of a switchover, too. */
+  /** Also trains the path of a supervisor that only learns of a switchover: clients wait for it. */
   private static void followAnother(JvmGroup group, ServerProcess trainee) throws IOException {
     try (RespClient other = new RespClient(group.supervisors().get(0).port(), PATIENCE_MILLIS)) {
       Await.until(
@@ -107,7 +105,7 @@ final class Training {
     }
   }
 
-  /** The file is there a moment before anybody listens. */
+  /** The socket file appears shortly before the server listens. */
   private static boolean answers(Path socket) {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
       return channel.isConnected();
@@ -136,7 +134,7 @@ final class Training {
     }
   }
 
-  /** The usual commands, all in one process. */
+  /** Runs the common client commands in one process. */
   static final class Questions {
 
     private Questions() {}

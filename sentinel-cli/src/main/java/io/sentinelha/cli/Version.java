@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
-/** This software's version, written into the jar when it was built. */
+/** Reads the product version from a resource that the build fills in. */
 final class Version implements IVersionProvider {
 
   private static final String RESOURCE = "/io/sentinelha/cli/version.properties";

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** The spread of some measurements, in their unit. */
+/** Summary statistics of a series of measurements. */
 public record Figures(double min, double median, double p90, double max) {
 
   public static Figures of(List<Double> values) {
@@ -19,12 +19,12 @@ public record Figures(double min, double median, double p90, double max) {
     return new Figures(sorted.get(0), median, p90, sorted.get(n - 1));
   }
 
-  /** The spread of one figure of several measurements. */
+  /** Summarizes one value of each measurement. */
   public static <T> Figures of(List<T> all, ToDoubleFunction<T> figure) {
     return of(all.stream().map(figure::applyAsDouble).toList());
   }
 
-  /** Between two moments of {@link System#nanoTime}, to a tenth. */
+  /** Returns the milliseconds between two {@link System#nanoTime} values, rounded to a tenth. */
   public static double millis(long from, long to) {
     return Math.round((to - from) / 1e5) / 10.0;
   }

@@ -2,9 +2,9 @@ package io.sentinelha.bench.figure;
 
 import java.util.Map;
 
-/** What one round found. */
+/** The result of one benchmark round. */
 public interface Measured {
 
-  /** Its figures by their names, in the order in which they are printed. */
+  /** Returns the values by name, in output order. */
   Map<String, Object> figures();
 }

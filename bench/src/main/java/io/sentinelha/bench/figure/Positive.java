@@ -3,7 +3,7 @@ package io.sentinelha.bench.figure;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Numbers of things that there must be. */
+/** A picocli converter that accepts only positive integers. */
 public final class Positive implements ITypeConverter<Integer> {
 
   Positive() {}

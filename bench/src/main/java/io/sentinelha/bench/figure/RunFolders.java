@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Where the servers of a measurement keep their files and logs. */
+/** Temporary directories for the files and logs of benchmarked servers. */
 public final class RunFolders {
 
   private static final List<Path> MADE = new CopyOnWriteArrayList<>();
@@ -20,7 +20,7 @@ public final class RunFolders {
     return folder;
   }
 
-  /** After a measurement that went well they go; after another, their logs say why. */
+  /** Deletes the directories after a successful run, and otherwise prints their paths. */
   public static void end(boolean wentWell) {
     for (Path folder : MADE) {
       if (wentWell) {

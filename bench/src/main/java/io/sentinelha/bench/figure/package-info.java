@@ -1,4 +1,4 @@
-/** Numbers that go into a benchmark and come out of it. */
+/** Statistics, option converters and temporary directories shared by all benchmarks. */
 @NullMarked
 package io.sentinelha.bench.figure;
 

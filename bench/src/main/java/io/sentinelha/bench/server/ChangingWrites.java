@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes numbered values over one connection, as fast as the server takes them. */
+/** Writes numbered values over one pipelined connection, as fast as the server accepts them. */
 final class ChangingWrites implements AutoCloseable {
-  /** Requests that are sent together; two such batches are under way. */
+  /** Requests per batch; two batches are in flight. */
   private static final int BATCH = 100;
 
-  /** Where the values go. The signs # are the digits of a value's number. */
+  /** The write command. The # characters are replaced with the digits of the value's number. */
   enum Shape {
     STRINGS("SET key:#########"),
     SMALL_HASHES("HSET key:######## f#"),

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a full synchronisation takes, and costs those who write meanwhile. */
+/** Benchmarks a full sync: its duration, and its effect on write latency and memory. */
 @Command(
     name = "full-sync",
     mixinStandardHelpOptions = true,

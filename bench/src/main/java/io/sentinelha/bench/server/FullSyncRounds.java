@@ -9,15 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
-/** A filled master of one kind, and full synchronisations of fresh replicas from it. */
+/** Runs full syncs of fresh replicas from one filled master, and measures each. */
 final class FullSyncRounds implements AutoCloseable {
 
-  /**
-   * What the master has and gets.
-   *
-   * @param rate writes per second
-   * @param seconds how long they are measured without a full sync
-   */
+  /** The data set, the writes per second, and the seconds measured without a sync. */
   record Load(int keys, int valueBytes, int rate, int seconds) {}
 
   /** What was measured in a round: seconds, milliseconds, and shares from 0 to 1. */
@@ -40,7 +35,7 @@ final class FullSyncRounds implements AutoCloseable {
   /** Both kinds of server log this when a snapshot for replicas begins. */
   private static final String SNAPSHOT = "Starting BGSAVE for SYNC with target";
 
-  /** Before anything is measured: a new connection, or what the round before has left to do. */
+  /** Lets new connections and the previous round's leftover work settle. */
   private static final int SETTLE_MILLIS = 3_000;
 
   private static final long LOOK_NANOS = 5_000_000;
@@ -83,9 +78,9 @@ final class FullSyncRounds implements AutoCloseable {
     }
   }
 
-  /** One replica comes. */
+  /** Measures the full sync of one replica. */
   Round round() throws IOException, InterruptedException {
-    // The process is there before anything is measured: starting it is not synchronising it.
+    // Start the process first, so that its startup is not measured.
     try (ServerProcess fresh = startReplica();
         ReplicationLink replica = new ReplicationLink(fresh.port);
         SteadyWriter writer =
@@ -130,7 +125,7 @@ final class FullSyncRounds implements AutoCloseable {
     return kind.start(folder, "replica" + ++started);
   }
 
-  /** Returns the most memory that the master had meanwhile, in KiB. */
+  /** Returns the master's peak resident memory during the sync, in KiB. */
   private long awaitUp(ReplicationLink replica) throws IOException {
     long most = 0;
     long end = System.nanoTime() + LONGEST_NANOS;
@@ -144,7 +139,7 @@ final class FullSyncRounds implements AutoCloseable {
     return Math.max(most, master.residentKib());
   }
 
-  /** Nobody writes any more. */
+  /** Compares the digests of master and replica. Writes must be paused. */
   private String check(ReplicationLink replica) throws IOException {
     replica.awaitOffset(control.offset());
     String digest = control.call("DEBUG", "DIGEST");
@@ -179,7 +174,7 @@ final class FullSyncRounds implements AutoCloseable {
         round.isCalm() ? "" : disturbed);
   }
 
-  /** Several replicas come at the same time, and nobody writes. */
+  /** Attaches several replicas at once, without write load. */
   void crowd(int count) throws IOException {
     List<ServerProcess> servers = new ArrayList<>();
     List<ReplicationLink> replicas = new ArrayList<>();
@@ -189,7 +184,7 @@ final class FullSyncRounds implements AutoCloseable {
         servers.add(server);
         replicas.add(new ReplicationLink(server.port));
       }
-      // The default, which is there for crowds: the master waits a while for more of them.
+      // Restore the default delay, which lets several replicas share one snapshot.
       control.call("CONFIG", "SET", "repl-diskless-sync-delay", "5");
       long snapshots = snapshots();
       long syncs = control.fullSyncs();

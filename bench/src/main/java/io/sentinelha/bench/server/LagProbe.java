@@ -8,10 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How far a replica is behind, in time: writes numbers to a key of the master at a steady rate, and
- * polls the replica for them. The lag of a number is the time from the master's reply to the first
- * look at the replica that finds it there, or a later one. A replica that stands still makes all
- * numbers late that were written meanwhile, not one of them.
+ * Measures replication lag in time: writes increasing numbers to the master and polls the replica.
+ * A number's lag runs from the master's reply until the replica shows it or a later one, so a stall
+ * counts for every write made during it.
  */
 final class LagProbe implements AutoCloseable {
 
@@ -28,7 +27,7 @@ final class LagProbe implements AutoCloseable {
   private final RespClient master;
   private final RespClient replica;
 
-  /** When a number was acknowledged, and when it was seen; each written by one thread. */
+  /** When each number was acknowledged and first seen. Each array has a single writer. */
   private final long[] acknowledged = new long[MOST + 1];
 
   private final long[] seen = new long[MOST + 1];
@@ -39,14 +38,13 @@ final class LagProbe implements AutoCloseable {
   private volatile boolean ending;
   private volatile boolean ended;
 
-  /** Why there are no figures. */
   private volatile Optional<IOException> failure = Optional.empty();
 
-  /** Begins at once. */
+  /** Starts measuring immediately. */
   LagProbe(int masterPort, int replicaPort) throws IOException {
     this.master = new RespClient(masterPort, REPLY_MILLIS);
     this.replica = new RespClient(replicaPort, REPLY_MILLIS);
-    // What another probe left behind must not be taken for ours.
+    // Remove the value of an earlier probe.
     master.send("DEL", KEY);
     master.receive(REPLY_MILLIS);
     Await.until("the replica has no old number", LONGEST_MILLIS, () -> look() == 0);
@@ -97,7 +95,7 @@ final class LagProbe implements AutoCloseable {
     return value.isEmpty() ? 0 : Integer.parseInt(value);
   }
 
-  /** Ends the writing, waits until the replica has everything, and sums up. */
+  /** Stops writing, waits for the replica to catch up, and returns the statistics. */
   Lag finish() throws IOException, InterruptedException {
     ending = true;
     writer.join();

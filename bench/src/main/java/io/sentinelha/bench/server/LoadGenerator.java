@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs redis-benchmark, so that a client that is not ours judges. */
+/** Generates load with redis-benchmark, as a neutral client for both servers. */
 final class LoadGenerator {
 
   /**
@@ -28,7 +28,7 @@ final class LoadGenerator {
     this.keys = keys;
   }
 
-  /** Runs one of the tests that redis-benchmark has: {@code set}, {@code mset}. */
+  /** Runs one redis-benchmark test, such as {@code set} or {@code mset}. */
   Result run(int port, String test, int pipeline, long requests) throws IOException {
     List<String> command =
         new ArrayList<>(

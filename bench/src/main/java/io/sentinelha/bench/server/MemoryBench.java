@@ -15,7 +15,7 @@ import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Memory and pauses while values keep changing their lengths. */
+/** Benchmarks memory use and latency while values are overwritten with different lengths. */
 @Command(
     name = "memory",
     mixinStandardHelpOptions = true,

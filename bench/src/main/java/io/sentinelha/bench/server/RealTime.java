@@ -5,15 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Lets the thread that measures run before everything else. A client usually has a machine of its
- * own: here, it would wait for a processor behind the servers that it measures, and the longest
- * times would be its own. Needs {@code chrt} and the right to use it, which root has.
+ * Gives the measuring thread real-time priority, so that its latencies do not include waiting for a
+ * CPU behind the servers. Needs {@code chrt} and the permission to use it.
  */
 final class RealTime {
 
   private RealTime() {}
 
-  /** Asks for the thread that calls; returns whether it was granted. */
+  /** Requests real-time priority for the calling thread, and returns whether it was granted. */
   static boolean ask() {
     try {
       Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A master and replicas of the same kind, linked. */
+/** A benchmarked master with connected replicas of the same kind. */
 final class ReplicatedServer implements AutoCloseable {
 
   private final List<ServerProcess> servers = new ArrayList<>();
 
-  /** To each, the master first. */
+  /** A connection to each server, the master first. */
   private final List<ReplicationLink> links = new ArrayList<>();
 
   private ReplicatedServer() {}
@@ -45,17 +45,17 @@ final class ReplicatedServer implements AutoCloseable {
     return links.subList(1, links.size());
   }
 
-  /** The master's. */
+  /** Returns the master's port. */
   int port() {
     return servers.get(0).port;
   }
 
-  /** The first replica's. */
+  /** Returns the first replica's port. */
   int replicaPort() {
     return servers.get(1).port;
   }
 
-  /** Sends a command to the master, which must not refuse it. */
+  /** Sends a command to the master, and fails unless the reply is OK. */
   void atMaster(String... words) throws IOException {
     String reply = links.get(0).call(words);
     if (!reply.equals("OK")) {
@@ -67,7 +67,7 @@ final class ReplicatedServer implements AutoCloseable {
     return links.get(0).fullSyncs();
   }
 
-  /** Waits until the replicas have everything that the master has now. */
+  /** Waits until the replicas reach the master's current offset. */
   void awaitReplicas() throws IOException {
     long offset = links.get(0).offset();
     replicas().forEach(replica -> replica.awaitOffset(offset));

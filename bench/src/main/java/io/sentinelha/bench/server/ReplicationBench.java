@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What replicas cost a master's throughput, and how far behind they are meanwhile. */
+/** Benchmarks a master's throughput with replicas attached, and their lag. */
 @Command(
     name = "replication",
     mixinStandardHelpOptions = true,
@@ -105,7 +105,7 @@ public final class ReplicationBench implements Callable<Integer> {
         confirmed,
         confirmed / rate);
     measureReads(load, mine, requests);
-    // A replica that lags too far is cut off and begins anew, which would spoil the figures.
+    // A replica that lags too far is disconnected and resyncs, which would distort the results.
     out.printf(
         "full syncs: ours %d, redis %d, of %d replicas each%n",
         mine.fullSyncs(), redis.fullSyncs(), replicas);

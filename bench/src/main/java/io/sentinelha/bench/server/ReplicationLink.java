@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * A connection to a data server, to tell it whom to follow and to look at how far it is. It waits
- * long for replies: a server that loads a dump answers now and then.
+ * A control connection to a benchmarked server. Its timeouts are long, because a server replies
+ * rarely while it loads a dump.
  */
 final class ReplicationLink implements AutoCloseable {
 
@@ -21,7 +21,6 @@ final class ReplicationLink implements AutoCloseable {
     this.client = new RespClient(port, CONNECT_MILLIS);
   }
 
-  /** Sends a command and takes its reply. */
   String call(String... words) throws IOException {
     client.send(words);
     return RespClient.text(client.receive(REPLY_MILLIS));
@@ -32,7 +31,7 @@ final class ReplicationLink implements AutoCloseable {
     return RespClient.info(client.receive(REPLY_MILLIS));
   }
 
-  /** Says so, and does not wait until it does. */
+  /** Sends REPLICAOF without waiting for the sync. */
   void follow(int master) throws IOException {
     String reply = call("REPLICAOF", "127.0.0.1", Integer.toString(master));
     if (!reply.startsWith("OK")) {
@@ -44,12 +43,12 @@ final class ReplicationLink implements AutoCloseable {
     return "up".equals(info("replication").get("master_link_status"));
   }
 
-  /** Waits until the replica has the data of its master and gets what is written there. */
+  /** Waits until the replica's link to its master is up. */
   void awaitUp() {
     Await.until("replica " + client.port + " is linked", LONGEST_MILLIS, this::isUp);
   }
 
-  /** Bytes of the stream that were made, or applied. */
+  /** Returns the server's replication offset. */
   long offset() throws IOException {
     Map<String, String> info = info("replication");
     String offset = info.getOrDefault("slave_repl_offset", info.get("master_repl_offset"));
@@ -63,7 +62,7 @@ final class ReplicationLink implements AutoCloseable {
         () -> offset() >= offset);
   }
 
-  /** Waits until a master has so many replicas. */
+  /** Waits until a master has exactly this many replicas. */
   void awaitReplicas(int count) {
     Await.until(
         count + " replicas of " + client.port,
@@ -71,7 +70,7 @@ final class ReplicationLink implements AutoCloseable {
         () -> Integer.toString(count).equals(info("replication").get("connected_slaves")));
   }
 
-  /** How many replicas got everything from this master so far. */
+  /** Returns the number of full syncs that this master has served. */
   long fullSyncs() throws IOException {
     return Long.parseLong(info("stats").getOrDefault("sync_full", "0"));
   }

@@ -17,7 +17,7 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a BGSAVE costs those who write meanwhile, here and in redis-server. */
+/** Benchmarks the effect of BGSAVE on write latency and memory. */
 @Command(
     name = "save",
     mixinStandardHelpOptions = true,

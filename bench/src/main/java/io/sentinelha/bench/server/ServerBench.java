@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The bundled server side by side with redis-server: speed and memory. */
+/** Benchmarks the bundled server's throughput, latency and memory against redis-server. */
 @Command(
     name = "server",
     mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ public final class ServerBench implements Callable<Integer> {
 
   private static final int KEYS = 100_000;
 
-  /** At random keys: after so many all but one in a hundred are there. */
+  /** Enough random writes to create 99% of the keys. */
   private static final int FILLING_REQUESTS = 500_000;
 
   @Option(names = "--rounds", description = "Rounds of each server (default ${DEFAULT-VALUE}).")
@@ -135,7 +135,7 @@ public final class ServerBench implements Callable<Integer> {
     List<LoadGenerator.Result> redis = new ArrayList<>();
     for (int i = 0; i < rounds; i++) {
       flush();
-      if (test.equals("get")) { // Or all that is measured is how quickly nothing is found.
+      if (test.equals("get")) { // Otherwise only misses would be measured.
         load.run(portOfOurs, "set", 16, FILLING_REQUESTS);
         load.run(portOfRedis, "set", 16, FILLING_REQUESTS);
       }
@@ -190,7 +190,7 @@ public final class ServerBench implements Callable<Integer> {
         mine / theirs);
   }
 
-  /** The process must be fresh: what it had for the runs before would be reused. */
+  /** Restarts the server first, because it would reuse memory from the earlier runs. */
   private double bytesPerKey(ServerProcess server) throws IOException, InterruptedException {
     server.terminate(20);
     server.restart();

@@ -8,12 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A kind of data server that is measured.
- *
- * @param name how it is called in what is printed
- * @param program its command line without directives
- */
+/** A data server to benchmark: its name in the output, and its command line. */
 record ServerKind(String name, List<String> program) {
 
   /**
@@ -34,11 +29,8 @@ record ServerKind(String name, List<String> program) {
   }
 
   /**
-   * Starts one without data, which saves nothing, and waits until it answers. A replica that comes
-   * is served at once, so that no deliberate delay is measured.
-   *
-   * @param folder for all servers; this one gets a folder in it
-   * @param role what it is here for, another for each that runs at the same time
+   * Starts an empty server without automatic saves or a diskless sync delay, and waits for it. The
+   * role names its subdirectory, so it must differ between servers that run at the same time.
    */
   ServerProcess start(Path folder, String role, String... directives) throws IOException {
     int port = Ports.free(1).get(0);

@@ -15,19 +15,19 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Overwrites random keys of {@link FillKeys} at a steady rate, whether the server keeps up or not,
- * and takes the time from when a request was due to its reply: what waits behind a slow one counts.
+ * An open-loop client that overwrites random keys at a fixed rate. Latency runs from when a request
+ * was due, which avoids coordinated omission.
  */
 final class SteadyWriter implements AutoCloseable {
 
   private static final long TICK_NANOS = 500_000;
 
-  /** Digits of a key, and where it stands in a request. */
+  /** Digits of a key. */
   private static final int KEY = 10;
 
   private static final int KEY_AT = "*3\r\n$3\r\nSET\r\n$10\r\n".length();
 
-  /** The last digits of a value tell its turn: every write changes something. */
+  /** Bytes after a value. Its last digits are a counter, so every write changes the data. */
   private static final int VALUE_END = 2;
 
   private static final int LONGEST_RUN_SECONDS = 600;
@@ -45,12 +45,12 @@ final class SteadyWriter implements AutoCloseable {
   private volatile int count;
   private volatile boolean paused;
 
-  /** Whether the sender has seen that it is to pause: nothing is on its way to the server. */
+  /** True once the sender has seen the pause request and stopped sending. */
   private volatile boolean resting;
 
   private volatile boolean closed;
 
-  /** Neither the sender nor the receiver was refused. */
+  /** False if the sender or the receiver was denied real-time priority. */
   private volatile boolean realTime = true;
 
   /** Writes values of 100 bytes. */
@@ -58,11 +58,7 @@ final class SteadyWriter implements AutoCloseable {
     this(port, keys, perSecond, 100);
   }
 
-  /**
-   * Begins at once.
-   *
-   * @param valueBytes at least 10
-   */
+  /** Starts writing immediately. Values must have at least 10 bytes. */
   SteadyWriter(int port, int keys, int perSecond, int valueBytes) throws IOException {
     long ticks = 1_000_000_000L / TICK_NANOS;
     if (perSecond < ticks || perSecond % ticks != 0) {
@@ -80,7 +76,7 @@ final class SteadyWriter implements AutoCloseable {
     receiver.start();
   }
 
-  /** What its times are worth. */
+  /** Describes how reliable the latencies are. */
   String note() {
     return realTime
         ? "the client runs in real time, as if it had a machine of its own"
@@ -94,11 +90,7 @@ final class SteadyWriter implements AutoCloseable {
     }
   }
 
-  /**
-   * Stops writing and waits until everything is answered, or goes on.
-   *
-   * @throws IllegalStateException if the server does not answer any more
-   */
+  /** Pauses and waits for all replies, or resumes. Throws IllegalStateException on timeout. */
   void pause(boolean on) {
     resting = false;
     paused = on;
@@ -107,12 +99,12 @@ final class SteadyWriter implements AutoCloseable {
     }
   }
 
-  /** How many were answered. */
+  /** Returns the number of replies so far. */
   int answered() {
     return count;
   }
 
-  /** Milliseconds that a share of the requests from one number to another did not exceed. */
+  /** Returns a latency percentile, in milliseconds, of the requests in an index range. */
   double percentile(int from, int to, double share) {
     long[] sorted = Arrays.copyOfRange(times, from, to);
     Arrays.sort(sorted);
@@ -120,7 +112,7 @@ final class SteadyWriter implements AutoCloseable {
     return sorted.length == 0 ? Double.NaN : sorted[Math.max(0, index)] / 1e6;
   }
 
-  /** Which of the requests from one number to another took longest; the first number if none. */
+  /** Returns the index of the slowest request in a range, or {@code from} if it is empty. */
   int longest(int from, int to) {
     int longest = from;
     for (int i = from; i < to; i++) {
@@ -132,7 +124,7 @@ final class SteadyWriter implements AutoCloseable {
   }
 
   private void send() {
-    // Made once: making requests must not cost what the server needs, nor stop the world here.
+    // Build the requests once, to avoid CPU use and GC pauses during the measurement.
     byte[] one =
         String.format(
                 Locale.ROOT,

@@ -7,18 +7,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * How much of the processors' time the host of a virtual machine has kept for itself since a moment
- * ("steal" of {@code /proc/stat}). What was measured meanwhile is the host's doing.
+ * A sample of CPU steal time from {@code /proc/stat}: time that the hypervisor gave to other
+ * guests. High steal invalidates latency measurements.
  */
 record Steal(long stolenTicks, long allTicks) {
 
-  /** Above this share, figures about one write in a thousand are those of the host. */
+  /** Above this share, p99.9 latencies reflect the hypervisor rather than the server. */
   static final double MOST = 0.003;
 
-  /** Place of stolen time in the line, behind the line's name. */
+  /** Index of the steal column, not counting the line's label. */
   private static final int STOLEN = 7;
 
-  /** Guests' time comes behind it and is contained in user time. */
+  /** The guest columns that follow are already included in user time. */
   private static final int FIELDS = 8;
 
   static Steal now() throws IOException {
@@ -32,7 +32,7 @@ record Steal(long stolenTicks, long allTicks) {
     return new Steal(ticks[STOLEN], Arrays.stream(ticks).sum());
   }
 
-  /** The share since this was taken, from 0 to 1. */
+  /** Returns the share of CPU time stolen since this sample, from 0 to 1. */
   double share() throws IOException {
     Steal end = now();
     long all = end.allTicks - allTicks;

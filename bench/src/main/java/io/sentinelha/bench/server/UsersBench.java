@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a large file of users costs at the start. */
+/** Benchmarks startup time and memory with a large ACL file. */
 @Command(
     name = "users",
     mixinStandardHelpOptions = true,

@@ -1,4 +1,4 @@
-/** Benchmarks of the bundled server, beside redis-server. */
+/** Benchmarks of the bundled server against redis-server. */
 @NullMarked
 package io.sentinelha.bench.server;
 

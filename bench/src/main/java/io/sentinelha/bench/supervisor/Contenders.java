@@ -6,21 +6,21 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The command lines of those who are compared. */
+/** Builds the command lines of the supervisors and data servers under comparison. */
 final class Contenders {
 
   private static final String REDIS = "redis";
 
-  /** What the data nodes of a group are. */
+  /** The kind of data nodes in a group. */
   enum Servers {
     OURS,
     REDIS,
-    /** By turns, the bundled server first. */
+    /** Alternating, starting with the bundled server. */
     MIXED
   }
 
   /**
-   * Our supervisor with its flight recorder on, into {@code recording} beside its configuration.
+   * Sentinel HA with the flight recorder writing to {@code recording} next to its configuration.
    */
   static final String RECORDED = "recorded";
 
@@ -30,11 +30,7 @@ final class Contenders {
     return name.equals(REDIS);
   }
 
-  /**
-   * The command of one contender.
-   *
-   * @param ours the command line of our supervisor, {@code {conf}} standing for its configuration
-   */
+  /** Returns a contender's command. In {@code ours}, {@code {conf}} is the configuration file. */
   static List<String> command(String name, String ours) {
     return isRedis(name)
         ? List.of("redis-server", "{conf}", "--sentinel")
@@ -50,12 +46,7 @@ final class Contenders {
     return words;
   }
 
-  /**
-   * The commands of the data nodes of a group.
-   *
-   * @param ours the command line of the bundled server, {@code {conf}} standing for its
-   *     configuration
-   */
+  /** Returns the commands of a group's data nodes; {@code ours} runs the bundled server. */
   static List<List<String>> servers(Servers servers, String ours) {
     List<String> bundled = List.of(absolute(ours).split(" "));
     return switch (servers) {

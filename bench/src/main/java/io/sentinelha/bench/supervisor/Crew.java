@@ -11,23 +11,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Several clients that write at once, each keys of its own. They do as clients usually do: an error
- * sends them back to the supervisors, while an answer that is late is waited for.
+ * Several concurrent writers, each with its own keys. Like typical clients, they wait for a late
+ * reply and ask the supervisors again after an error.
  */
 final class Crew implements AutoCloseable {
 
-  /** What clients wait for an answer by default. */
+  /** A typical client's default timeout. */
   private static final int PATIENCE_MILLIS = 2_000;
 
   private static final int LONGEST_MILLIS = 120_000;
 
   private final List<SentinelWriter> writers = new ArrayList<>();
 
-  /**
-   * Begins at once.
-   *
-   * @param perSecond of all together; 0 for as fast as they are answered
-   */
+  /** Starts writing at a total of {@code perSecond}; 0 means at full speed. */
   Crew(ProcessGroup group, int count, String prefix, int perSecond) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     long pauseNanos = perSecond == 0 ? 0 : count * 1_000_000_000L / perSecond;
@@ -36,19 +32,19 @@ final class Crew implements AutoCloseable {
     }
   }
 
-  /** How many writes were acknowledged so far. */
+  /** Counts the acknowledged writes. */
   long written() {
     return writers.stream().mapToLong(SentinelWriter::count).sum();
   }
 
-  /** Waits until so many more are acknowledged; there must be a thousand a second of many. */
+  /** Waits for this many more acknowledgements. The timeout allows 1 ms for each. */
   void awaitMore(int count) {
     long enough = written() + count;
     int millis = (int) Math.min(Integer.MAX_VALUE, LONGEST_MILLIS + (long) count);
     Await.until(count + " more writes", millis, () -> written() >= enough);
   }
 
-  /** Waits until each of them writes at a server. */
+  /** Waits until every writer writes to the given server. */
   void awaitAt(int port) {
     Await.until(
         "everybody writes at " + port,
@@ -56,11 +52,7 @@ final class Crew implements AutoCloseable {
         () -> writers.stream().allMatch(w -> w.latest().filter(a -> a.port() == port).isPresent()));
   }
 
-  /**
-   * When the last of them had a write acknowledged elsewhere than at a server.
-   *
-   * @param since a moment at which all wrote there
-   */
+  /** Returns when the last writer moved away from a server that all used at {@code since}. */
   long movedFrom(int port, long since) {
     return writers.stream()
         .flatMap(w -> w.firstElsewhere(port, since).stream())
@@ -69,7 +61,7 @@ final class Crew implements AutoCloseable {
         .orElse(since);
   }
 
-  /** As the function of the same name, of all acknowledged writes. */
+  /** Returns the longest gap between acknowledgements of any writer. */
   double longestPause(long from, long to) {
     long[] moments =
         writers.stream()
@@ -80,14 +72,7 @@ final class Crew implements AutoCloseable {
     return longestPause(moments, from, to);
   }
 
-  /**
-   * The longest time between two moments that follow each other, in milliseconds. It counts where
-   * it ends.
-   *
-   * @param moments in their order
-   * @param from exclusive
-   * @param to inclusive
-   */
+  /** Returns the longest gap in milliseconds between sorted times that ends in (from, to]. */
   static double longestPause(long[] moments, long from, long to) {
     long longest = 0;
     for (int i = 1; i < moments.length; i++) {
@@ -98,7 +83,7 @@ final class Crew implements AutoCloseable {
     return Figures.millis(0, longest);
   }
 
-  /** How many acknowledged writes a server does not have. */
+  /** Counts the acknowledged writes that are missing on a server. */
   long missingOn(int port) throws IOException {
     long missing = 0;
     for (SentinelWriter writer : writers) {
@@ -107,7 +92,7 @@ final class Crew implements AutoCloseable {
     return missing;
   }
 
-  /** How often something failed, by what was said. */
+  /** Counts failures by error message. */
   Map<String, Long> errors() {
     return sum(writers.stream().map(SentinelWriter::errors).toList());
   }
@@ -118,7 +103,7 @@ final class Crew implements AutoCloseable {
     return sum;
   }
 
-  /** Ends the writing; from then on, what was written can be looked for. */
+  /** Stops writing, so that the writes can be verified. */
   void finish() {
     writers.forEach(SentinelWriter::close);
   }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Measures how long a failover takes, as a writer sees it, side by side with redis-sentinel. */
+/** Benchmarks failover time as a writing client sees it, against redis-sentinel. */
 @Command(
     name = "failover",
     mixinStandardHelpOptions = true,
@@ -86,14 +86,14 @@ public final class FailoverBench implements Callable<Integer> {
   }
 
   /**
-   * One failover; times in milliseconds from the fault, negative for "did not happen".
+   * One failover. Times are milliseconds since the fault, negative if the step never happened.
    *
-   * @param firstTold the first supervisor named the new primary
-   * @param allTold all supervisors named the same new primary
-   * @param firstWrite the first write was acknowledged by the new primary
-   * @param rejoined from its return on: the former primary follows the new one
-   * @param lost acknowledged writes that the new primary does not have
-   * @param epochs by how many the configuration epoch rose: 1 if the first election succeeded
+   * @param firstTold the first supervisor reported the new master
+   * @param allTold all supervisors reported it
+   * @param firstWrite the new master acknowledged a write
+   * @param rejoined the old master replicated again, measured from its restart
+   * @param lost acknowledged writes that are missing on the new master
+   * @param epochs increase of the configuration epoch; 1 if the first election succeeded
    */
   private record Round(
       double firstTold, double allTold, double firstWrite, double rejoined, long lost, long epochs)
@@ -127,7 +127,7 @@ public final class FailoverBench implements Callable<Integer> {
     Round run(int number) throws IOException, InterruptedException {
       List<Integer> ports = group.supervisors().stream().map(s -> s.port).toList();
       try (SentinelWriter writer = new SentinelWriter(ports, "round" + number)) {
-        // Steady writing for a while, and a fault at a random phase of the pings.
+        // Inject the fault at a random phase of the ping cycle.
         LockSupport.parkNanos((1_000 + random.nextInt(1_000)) * 1_000_000L);
         return measure(writer);
       }

@@ -15,17 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 
-/**
- * Many idle primaries in this process, each on a port of its own, as far as a supervisor can tell
- * them from real ones: so hundreds can be watched on one small machine.
- */
+/** Emulates many idle masters in this process, so that one small machine can host hundreds. */
 final class FakePrimaries implements AutoCloseable {
 
   private final IoEventLoopGroup loops = EventLoops.create(1, "fake");
   private final List<StandIn> servers = new ArrayList<>();
   private final LongAdder requests = new LongAdder();
 
-  /** Starts that many; ends all of them again if one cannot listen. */
+  /** Starts the masters; if one cannot listen, stops all of them. */
   static FakePrimaries start(int count) throws ListenException {
     FakePrimaries all = new FakePrimaries();
     try {
@@ -91,14 +88,14 @@ final class FakePrimaries implements AutoCloseable {
     return servers.stream().map(StandIn::port).sorted().toList();
   }
 
-  /** PING, INFO and PUBLISH answered so far. */
+  /** Counts the PING, INFO and PUBLISH requests served. */
   long requests() {
     return requests.sum();
   }
 
   @Override
   public void close() {
-    // All listeners share one loop: ending it ends every connection at once.
+    // All listeners share one event loop, so stopping it closes every connection.
     loops
         .shutdownGracefully(0, 300, java.util.concurrent.TimeUnit.MILLISECONDS)
         .awaitUninterruptibly();

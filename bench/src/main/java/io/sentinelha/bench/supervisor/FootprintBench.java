@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a supervisor costs that has next to nothing to do. */
+/** Benchmarks an idle supervisor's startup time, query time and memory. */
 @Command(
     name = "footprint",
     mixinStandardHelpOptions = true,
     description = "Time to the first answer, time of a query, and idle memory, with one master.")
 public final class FootprintBench implements Callable<Integer> {
 
-  /** What {@code status} rightly ends with: a master without a replica cannot be failed over. */
+  /** The expected exit status of {@code status}, since the master has no replica. */
   private static final int CRITICAL = 5;
 
   @Option(
@@ -45,7 +45,7 @@ public final class FootprintBench implements Callable<Integer> {
       description = "Seconds before memory is read (${DEFAULT-VALUE}).")
   private int idleSeconds = 600;
 
-  /** Something that is timed. */
+  /** A timed operation. */
   private interface Work {
     long nanos() throws IOException, InterruptedException;
   }

@@ -5,7 +5,7 @@ import io.sentinelha.group.ProcessGroup;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 
-/** The return of a primary that was replaced. */
+/** Waits for a replaced master to rejoin its group as a replica. */
 final class FormerPrimary {
 
   private static final int LONGEST_MILLIS = 60_000;
@@ -13,10 +13,8 @@ final class FormerPrimary {
   private FormerPrimary() {}
 
   /**
-   * Waits until it follows the new one. Groups of redis-sentinel forget it now and then; it is told
-   * to follow then, since the next round needs it all the same.
-   *
-   * @return whether it followed without being told
+   * Returns true if the supervisors reattach the old master. redis-sentinel sometimes forgets it;
+   * then this sends REPLICAOF itself, because the next round needs the node, and returns false.
    */
   static boolean isTakenBack(int former, int primary) throws IOException {
     try {

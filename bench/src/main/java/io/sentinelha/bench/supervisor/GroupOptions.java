@@ -22,19 +22,19 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What the measurements of whole groups have in common: their options, and taking turns. */
+/** The harness of the group benchmarks: shared options, and rounds that alternate contenders. */
 final class GroupOptions {
 
   private static final int HEALTH_MILLIS = 60_000;
 
-  /** Whose supervisors a group has. */
+  /** The supervisor implementation of a group. */
   enum Contender {
     OURS,
     /** Another build of this product, such as the last release. */
     BASELINE,
     REDIS;
 
-    /** As in options and in what is printed. */
+    /** Returns the name used in options and output. */
     String label() {
       return name().toLowerCase(Locale.ROOT);
     }
@@ -100,16 +100,12 @@ final class GroupOptions {
       description = "For our supervisors and the baseline's; lossless needs --data bundled.")
   private Optional<String> writeSafety = Optional.empty();
 
-  /**
-   * The options of one measurement.
-   *
-   * @param downAfter of the primaries, in milliseconds, unless it is given
-   */
+  /** Takes the benchmark's default for --down-after, in milliseconds. */
   GroupOptions(int downAfter) {
     this.downAfter = downAfter;
   }
 
-  /** The names of the data nodes. */
+  /** Parses the values of --data. */
   static final class DataNodes implements ITypeConverter<Contenders.Servers> {
 
     DataNodes() {}
@@ -131,17 +127,15 @@ final class GroupOptions {
     return downAfter;
   }
 
-  /** What the data nodes are, for what is printed. */
+  /** Returns the kind of data nodes, for the output. */
   String dataNodes() {
     return servers.name().toLowerCase(Locale.ROOT);
   }
 
   /**
-   * Starts a group for each contender and lets them take turns, round by round. A round begins with
-   * a healthy group without data, and its figures are printed as a line of JSON.
-   *
-   * @param linesOfOurs more configuration of our supervisors
-   * @return the rounds of each
+   * Starts a group per contender and runs their rounds in turn, printing a JSON line for each.
+   * Every round starts with a healthy, empty group. {@code linesOfOurs} is extra configuration for
+   * Sentinel HA supervisors.
    */
   <R extends Measured> Map<Contender, List<R>> byTurns(
       PrintWriter out, List<String> linesOfOurs, Measurement<R> measurement)
@@ -170,7 +164,7 @@ final class GroupOptions {
     return all;
   }
 
-  /** What earlier rounds wrote would make every later full resynchronisation longer. */
+  /** Data from earlier rounds would make each later full sync longer. */
   private static void clear(ProcessGroup group) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       client.send("FLUSHALL");
@@ -178,7 +172,6 @@ final class GroupOptions {
     }
   }
 
-  /** What a round found, as a line. */
   static String json(Contender contender, int number, Measured round)
       throws JsonProcessingException {
     Map<String, Object> line = new LinkedHashMap<>();
@@ -188,7 +181,7 @@ final class GroupOptions {
     return new ObjectMapper().writeValueAsString(line);
   }
 
-  /** How the group of a contender is set up; a supervisor of ours comes first. */
+  /** Returns a contender's group setup. In a mixed group, Sentinel HA is the first supervisor. */
   ProcessGroup.Setup setup(Contender contender, List<String> linesOfOurs) {
     boolean isBaseline = contender == Contender.BASELINE;
     if (isBaseline && baseline.isEmpty()) {

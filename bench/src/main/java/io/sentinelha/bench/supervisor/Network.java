@@ -12,9 +12,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A few hosts, as network namespaces on one switch, which can be cut apart without any end noticing
- * at once: their packets go nowhere. This JVM reaches every host over a link of its own that is
- * never cut and that the hosts do not use among each other.
+ * Simulates hosts as network namespaces on a bridge. Moving a host to a second bridge partitions it
+ * silently. This JVM reaches each host over a separate link that is never cut.
  *
  * <pre>
  * host ──eth0── bridge "together"     this JVM ──eth1── host
@@ -23,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Network {
 
-  /** A place to run processes. */
+  /** A namespace, its bridge port, and its addresses as seen by this JVM and by other hosts. */
   public record Host(String namespace, String port, String outside, String inside) {}
 
   private static final String NEEDS =
@@ -39,11 +38,7 @@ public final class Network {
   private final List<Host> hosts = new ArrayList<>();
   private int subnet;
 
-  /**
-   * Makes the switch, without hosts.
-   *
-   * @throws IllegalStateException where that is not possible, saying what is missing
-   */
+  /** Creates the bridges, or throws IllegalStateException that names the missing prerequisite. */
   public void open() throws IOException, InterruptedException {
     subnet = freeSubnet();
     try {
@@ -57,7 +52,7 @@ public final class Network {
     }
   }
 
-  /** The addresses for tests of networks, where nobody else should be. */
+  /** Picks an unused subnet of the RFC 2544 benchmarking range. */
   private int freeSubnet() throws IOException {
     while (true) {
       int drawn = random.nextInt(256);
@@ -115,7 +110,7 @@ public final class Network {
     return namespace + "m";
   }
 
-  /** From now on the host hears nobody and nobody hears it. */
+  /** Partitions the host from all others. */
   public void cutOff(Host host) throws IOException, InterruptedException {
     inMiddle("link", "set", host.port, "master", APART);
   }
@@ -132,13 +127,13 @@ public final class Network {
     return ServerProcess.start(words, folder, name, port);
   }
 
-  /** Gives a host another network card with the same name and address. */
+  /** Replaces a host's network interface with one that has the same name and address. */
   public void replaceCard(Host host) throws IOException, InterruptedException {
     inMiddle("link", "delete", host.port);
     connect(host);
   }
 
-  /** Pulls a host's cable out, or puts it back in: the host notices either at once. */
+  /** Sets a host's link up or down. Unlike a partition, the host notices this at once. */
   public void plug(Host host, boolean in) throws IOException, InterruptedException {
     in(host.namespace, "link", "set", "eth0", in ? "up" : "down");
     if (in) {
@@ -170,12 +165,12 @@ public final class Network {
     }
   }
 
-  /** Takes everything away that is there; processes must have ended. */
+  /** Removes all namespaces and links. Their processes must have exited. */
   public void remove() throws IOException, InterruptedException {
     List<String> names = new ArrayList<>(hosts.stream().map(Host::namespace).toList());
     names.add(middle);
     for (String name : names) {
-      // A namespace lives on while a socket in it has something to say to the other side.
+      // A namespace outlives its deletion while a socket in it has unsent data.
       if (Path.of("/sys/class/net", outer(name)).toFile().exists()) {
         ip("link", "delete", outer(name));
       }

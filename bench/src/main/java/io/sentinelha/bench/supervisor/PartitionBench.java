@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** How many acknowledged writes a partition costs, at each level of write safety. */
+/** Counts the acknowledged writes that a network partition loses at each write-safety level. */
 @Command(
     name = "partition",
     mixinStandardHelpOptions = true,
@@ -42,18 +42,18 @@ public final class PartitionBench implements Callable<Integer> {
 
   private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
 
-  /** Writes of each side before the cut. */
+  /** Writes on each side before the partition. */
   private static final int BEFORE = 20_000;
 
   private static final int LONGEST_MILLIS = 120_000;
 
-  /** As in the supervisors' configuration. */
+  /** The values of write-safety. */
   enum Level {
     NONE(Optional.empty()),
     GUARDED(Optional.of("min-replicas-to-write")),
     LOSSLESS(Optional.of("sync-replicas"));
 
-    /** What it turns on at the servers. */
+    /** The server setting that this level turns on. */
     final Optional<String> setting;
 
     Level(Optional<String> setting) {
@@ -121,21 +121,16 @@ public final class PartitionBench implements Callable<Integer> {
 
   PartitionBench() {}
 
-  /**
-   * What the clients of one side had.
-   *
-   * @param lost acknowledged writes that the primary does not have in the end
-   */
+  /** The writes acknowledged on one side, and how many of them the final master lacks. */
   record Account(long acknowledged, long lost) {}
 
   /**
    * One partition.
    *
-   * @param moved whether the other side had a primary of its own
-   * @param cutOff of the clients that were cut off with the former primary
-   * @param others of those on the other side
-   * @param acknowledgedFor from the cut to the last write that the former primary acknowledged to
-   *     the clients beside it, in milliseconds
+   * @param moved whether the majority side promoted a replica
+   * @param cutOff writes of the clients isolated with the old master
+   * @param others writes of the clients on the majority side
+   * @param acknowledgedFor milliseconds for which the isolated master kept acknowledging writes
    */
   record Round(Level level, boolean moved, Account cutOff, Account others, double acknowledgedFor)
       implements Measured {
@@ -205,7 +200,7 @@ public final class PartitionBench implements Callable<Integer> {
             : List.of("sentinel write-safety " + ProcessGroup.NAME + " " + level.label()));
   }
 
-  /** The clients that are cut off with the former primary: they know no other. */
+  /** The clients isolated with the old master, which know no other. */
   private record Beside(Host former) implements SideWriter.Side {
 
     @Override
@@ -219,7 +214,7 @@ public final class PartitionBench implements Callable<Integer> {
     }
   }
 
-  /** The clients on the other side, which ask a supervisor there. */
+  /** The clients on the majority side, which ask a supervisor there. */
   private static final class Across implements SideWriter.Side {
     private final PartitionedGroup group;
     private final Host former;
@@ -303,7 +298,7 @@ public final class PartitionBench implements Callable<Integer> {
     return new Account(acknowledged, lost);
   }
 
-  /** What earlier rounds wrote would only make every later full resynchronisation longer. */
+  /** Data from earlier rounds would make each later full sync longer. */
   private static void clear(Host primary) throws IOException {
     try (RespClient client = PartitionedGroup.server(primary)) {
       client.send("FLUSHALL");

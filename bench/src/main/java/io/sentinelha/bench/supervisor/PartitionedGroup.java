@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Three hosts, each with a data server and a supervisor, of which the primary's can be cut off. All
- * of it is gone when this JVM ends, too.
+ * A group on three simulated hosts, each with a data server and a supervisor, that can be
+ * partitioned. It is also removed when this JVM exits.
  */
 final class PartitionedGroup implements AutoCloseable {
 
-  /** Every host has all ports for itself. */
+  /** Each host has its own network namespace, so all use the same ports. */
   static final int SERVER_PORT = 6379;
 
   private static final int SUPERVISOR_PORT = 26379;
@@ -29,7 +29,7 @@ final class PartitionedGroup implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 180_000;
   private static final long PAUSE_NANOS = 200_000_000;
 
-  /** A server's setting that must be on before a round begins. */
+  /** A server setting that the supervisors must have turned on before a round starts. */
   private final Optional<String> required;
 
   private final ProcessGroup.Setup setup;
@@ -46,11 +46,6 @@ final class PartitionedGroup implements AutoCloseable {
     this.folder = folder;
   }
 
-  /**
-   * Starts everything.
-   *
-   * @param required a setting of the servers that the supervisors turn on
-   */
   static PartitionedGroup start(ProcessGroup.Setup setup, Optional<String> required, Path folder)
       throws IOException, InterruptedException {
     PartitionedGroup group = new PartitionedGroup(setup, required, folder);
@@ -121,7 +116,7 @@ final class PartitionedGroup implements AutoCloseable {
     processes.add(network.start(hosts.get(index), command, home, what, port));
   }
 
-  /** Nobody on the other hosts hears this one any more, nor the other way round. */
+  /** Partitions a host from the others. */
   void cutOff(Host host) throws IOException, InterruptedException {
     network.cutOff(host);
   }
@@ -130,18 +125,14 @@ final class PartitionedGroup implements AutoCloseable {
     network.heal(host);
   }
 
-  /**
-   * Waits until all supervisors name the same primary and both others follow it.
-   *
-   * @return the host of the primary
-   */
+  /** Waits until all supervisors and replicas agree on the master, and returns its host. */
   Host awaitWhole() {
     Await.until("the group is whole", PATIENCE_MILLIS, this::isWhole);
     return primaryNamedBy(hosts.get(0)).orElseThrow();
   }
 
   private boolean isWhole() throws IOException {
-    LockSupport.parkNanos(PAUSE_NANOS); // Answers cost time that the group needs to become whole.
+    LockSupport.parkNanos(PAUSE_NANOS); // Polling too often would slow the recovery.
     for (ServerProcess process : processes) {
       if (!process.isAlive()) {
         throw new IllegalStateException(process.name() + " has ended: " + process.output());
@@ -188,7 +179,7 @@ final class PartitionedGroup implements AutoCloseable {
     }
   }
 
-  /** Who is the primary, as the supervisor of a host has it; empty when it does not answer. */
+  /** Returns the master according to a host's supervisor, or empty if that does not reply. */
   Optional<Host> primaryNamedBy(Host host) {
     try (RespClient client = supervisor(host)) {
       List<RespValue> reply =

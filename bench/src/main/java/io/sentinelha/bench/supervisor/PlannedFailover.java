@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The order to replace a primary that is well, given to the first supervisor of a group. */
+/** Asks a group's first supervisor to replace a healthy master, and times the result. */
 final class PlannedFailover {
 
   private enum Order {
@@ -22,11 +22,8 @@ final class PlannedFailover {
   }
 
   /**
-   * What became of it.
-   *
-   * @param answer to the order
-   * @param primary the new one; the former one if it stays
-   * @param toldMillis from the order until the supervisor named the new one; negative for never
+   * The supervisor's reply, the resulting master's port, and the milliseconds until the supervisor
+   * reported a new master (negative if it never did).
    */
   record Outcome(String answer, int primary, double toldMillis) {
 
@@ -50,17 +47,11 @@ final class PlannedFailover {
 
   PlannedFailover() {}
 
-  /** What a contender is told. */
   String command(Contender contender) {
     return "SENTINEL " + (contender == Contender.REDIS ? Order.FAILOVER : order);
   }
 
-  /**
-   * Gives the order and waits until the supervisor names another primary, which is the group's from
-   * then on.
-   *
-   * @throws ParameterException if the supervisor does not know the command
-   */
+  /** Sends the command and waits for a new master. An unknown command is a usage error. */
   Outcome carryOut(Contender contender, ProcessGroup group) throws IOException {
     int former = group.primary().port;
     String command = command(contender);
@@ -91,7 +82,7 @@ final class PlannedFailover {
     }
   }
 
-  /** Whether an error says that there is no such command. */
+  /** Returns true if the error reply means an unknown command. */
   static boolean isUnknown(String error) {
     return error.toLowerCase(Locale.ROOT).startsWith("err unknown");
   }

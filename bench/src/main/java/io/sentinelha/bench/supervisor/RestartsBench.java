@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What the restart of all data nodes of a group, one after the other, costs those who write. */
+/** Benchmarks lost writes and client pauses during a rolling restart of all data nodes. */
 @Command(
     name = "restarts",
     mixinStandardHelpOptions = true,
@@ -36,7 +36,7 @@ public final class RestartsBench implements Callable<Integer> {
   private static final int END_SECONDS = 60;
   private static final int LONGEST_MILLIS = 60_000;
 
-  /** What happens in turn; the names are those of figures. */
+  /** The steps in order, named as in the JSON output. */
   private static final List<String> STEPS =
       List.of("replica_1", "replica_2", "failover", "former_primary");
 
@@ -62,11 +62,8 @@ public final class RestartsBench implements Callable<Integer> {
   RestartsBench() {}
 
   /**
-   * One restart of all.
-   *
-   * @param pauses the longest time without an answer during each of {@link #STEPS}, in milliseconds
-   * @param lost acknowledged writes that are missing at the end
-   * @param errors that the clients saw
+   * One rolling restart: the longest pause in milliseconds during each of {@link #STEPS}, the
+   * acknowledged and lost writes, and the clients' errors.
    */
   record Round(List<Double> pauses, long written, long lost, Map<String, Long> errors)
       implements Measured {
@@ -124,7 +121,7 @@ public final class RestartsBench implements Callable<Integer> {
     }
   }
 
-  /** Lets the clients write for a second, so that a pause ends where it began; returns when. */
+  /** Lets the clients write for a second, so that each pause falls within its step. */
   private long steady(Crew crew) {
     crew.awaitMore(rate);
     return System.nanoTime();
@@ -139,7 +136,7 @@ public final class RestartsBench implements Callable<Integer> {
     FormerPrimary.isTakenBack(former.port, outcome.primary());
   }
 
-  /** Also one that has ended already. */
+  /** Also works for a server that has already exited. */
   private static void restart(ProcessGroup group, ServerProcess server)
       throws IOException, InterruptedException {
     server.terminate(END_SECONDS);

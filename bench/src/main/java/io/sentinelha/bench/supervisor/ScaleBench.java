@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures what it costs to watch many healthy primaries, side by side with redis-sentinel. */
+/** Benchmarks the cost of monitoring many healthy masters, against redis-sentinel. */
 @Command(
     name = "scale",
     mixinStandardHelpOptions = true,
@@ -116,7 +116,7 @@ public final class ScaleBench implements Callable<Integer> {
         ServerProcess.start(Contenders.command(contender, ours, conf), folder, contender, port)) {
       Await.until("all primaries are up", READY_MILLIS, () -> areUp(port));
       long ready = (System.nanoTime() - start) / 1_000_000;
-      // What start-up leaves behind (compilation, first reports) is not steady state.
+      // Skip the warm-up: JIT compilation and the first INFO replies.
       int early = alarms(port, 15_000);
       long cpu = supervisor.cpuMillis();
       long requests = fakes.requests();
@@ -139,7 +139,7 @@ public final class ScaleBench implements Callable<Integer> {
     return Math.round(value * 100) / 100.0;
   }
 
-  /** Bytes of the files in a folder; 0 when there is none. */
+  /** Returns the total size of a directory's files, or 0 if it does not exist. */
   private static long size(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return 0;
@@ -181,7 +181,7 @@ public final class ScaleBench implements Callable<Integer> {
     return "master".equals(fields.get("flags")) && !"".equals(fields.get("runid"));
   }
 
-  /** Listens for that long and counts what was found down. */
+  /** Counts down and tilt events for the given time. */
   private static int alarms(int port, int millis) throws IOException {
     long end = System.nanoTime() + millis * 1_000_000L;
     try (RespClient client = new RespClient(port, 1_000)) {
@@ -201,7 +201,7 @@ public final class ScaleBench implements Callable<Integer> {
           client.receive(left);
           count++;
         } catch (SocketTimeoutException e) {
-          return count; // Quiet until the end, as it should be.
+          return count;
         }
       }
     }

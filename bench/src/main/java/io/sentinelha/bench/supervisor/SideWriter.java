@@ -11,15 +11,15 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * One connection of a client on one side of a cut. It writes one key after the other, as fast as it
- * is answered, and waits for an answer as long as its side reaches the server.
+ * A client on one side of a partition. It writes one key at a time at full speed, and waits for a
+ * reply as long as its side can reach the server.
  */
 final class SideWriter implements AutoCloseable {
 
-  /** What a client can see from where it is. */
+  /** The network as a client on one side sees it. */
   interface Side {
 
-    /** Where it is to write; empty while it knows of nobody. */
+    /** Returns the master to write to, or empty if none is known. */
     Optional<Host> primary();
 
     boolean reaches(Host host);
@@ -42,7 +42,7 @@ final class SideWriter implements AutoCloseable {
   private volatile boolean stopped;
   private long sequence;
 
-  /** Begins at once. */
+  /** Starts writing immediately. */
   SideWriter(Side side, String prefix) {
     this.side = side;
     this.prefix = prefix;
@@ -57,7 +57,7 @@ final class SideWriter implements AutoCloseable {
         try {
           writeTo(host.get());
         } catch (IOException e) {
-          LockSupport.parkNanos(PAUSE_NANOS); // It asks anew where to write.
+          LockSupport.parkNanos(PAUSE_NANOS); // Then look up the master again.
         }
       } else {
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -65,7 +65,7 @@ final class SideWriter implements AutoCloseable {
     }
   }
 
-  /** Returns when it is to write elsewhere. */
+  /** Returns when the client should switch servers. */
   private void writeTo(Host host) throws IOException {
     try (RespClient client =
         new RespClient(host.outside(), PartitionedGroup.SERVER_PORT, CONNECT_MILLIS)) {
@@ -74,7 +74,7 @@ final class SideWriter implements AutoCloseable {
         client.send("SET", key(sequence), Long.toString(sequence));
         String reply = RespClient.text(answer(client, host));
         if (!side.reaches(host)) {
-          return; // This answer would not have come through.
+          return; // The partition would have dropped this reply.
         }
         if (reply.equals("OK")) {
           synchronized (acknowledged) {
@@ -113,7 +113,6 @@ final class SideWriter implements AutoCloseable {
     }
   }
 
-  /** How many writes were acknowledged so far. */
   int count() {
     synchronized (acknowledged) {
       return acknowledged.size();

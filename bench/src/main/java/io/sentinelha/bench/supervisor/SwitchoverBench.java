@@ -17,7 +17,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** What a planned failover costs those who write, side by side with redis-sentinel. */
+/** Benchmarks lost writes and client pauses in a planned failover, against redis-sentinel. */
 @Command(
     name = "switchover",
     mixinStandardHelpOptions = true,
@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     })
 public final class SwitchoverBench implements Callable<Integer> {
 
-  /** More than any of these servers is silent for while it is well. */
+  /** Longer than any pause of a healthy server. */
   private static final int DOWN_AFTER_MILLIS = 5_000;
 
   @Spec private CommandSpec spec;
@@ -55,16 +55,13 @@ public final class SwitchoverBench implements Callable<Integer> {
   SwitchoverBench() {}
 
   /**
-   * One planned failover; times in milliseconds.
+   * One planned failover. Times are in milliseconds.
    *
-   * @param outcome of the order
-   * @param moved from the order until every client wrote at the new primary
-   * @param follows from the order until the former primary followed the new one; negative if it had
-   *     to be told
-   * @param quiet the longest time without an answer before the order: what the machine costs
-   * @param pause the longest time without an answer from the order on
-   * @param lost acknowledged writes that the new primary does not have
-   * @param errors that the clients saw
+   * @param moved from the command until every client wrote to the new master
+   * @param follows from the command until the old master replicated; negative if it needed help
+   * @param quiet the longest pause before the command, as a baseline
+   * @param pause the longest pause after the command
+   * @param lost acknowledged writes that are missing on the new master
    */
   record Round(
       PlannedFailover.Outcome outcome,

@@ -1,4 +1,4 @@
-/** Benchmarks of supervisors, beside redis-sentinel. */
+/** Benchmarks of the supervisor against redis-sentinel. */
 @NullMarked
 package io.sentinelha.bench.supervisor;
 

@@ -5,10 +5,10 @@ import io.sentinelha.resp.client.RespClient;
 import java.util.List;
 import java.util.Map;
 
-/** A reply, read in the shape that its command has. */
+/** A supervisor's reply, with conversions to strings, lists and maps. */
 public record Answer(RespValue value) {
 
-  /** Empty for a null. */
+  /** Returns an empty string for a null reply. */
   public String text() {
     return RespClient.text(value);
   }
@@ -21,7 +21,7 @@ public record Answer(RespValue value) {
     return RespClient.elements(value).stream().map(RespClient::toMap).toList();
   }
 
-  /** Texts, numbers, and lists of these. */
+  /** Returns the elements as strings, longs and nested lists. */
   public List<Object> items() {
     return RespClient.elements(value).stream().map(Answer::plain).toList();
   }

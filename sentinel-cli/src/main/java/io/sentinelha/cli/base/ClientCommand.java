@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A command that talks to a running supervisor. */
+/** Base class of the commands that connect to a running supervisor. */
 @Command(
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
@@ -31,7 +31,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     return spec.commandLine().getOut();
   }
 
-  /** Prints a line for a person, or with --json a document of this kind. */
+  /** Prints the line or, with --json, a document of the given kind. */
   protected final void tell(String line, String kind, Map<String, ?> fields) {
     if (target.wantsJson()) {
       Output.json(out(), kind, fields);
@@ -40,12 +40,12 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
   }
 
-  /** On a terminal, unless NO_COLOR is set. */
+  /** True on a terminal, unless NO_COLOR is set. */
   protected final boolean hasColours() {
     return CommandLine.Help.Ansi.AUTO.enabled();
   }
 
-  /** Flushes, and tells whether the reader of a pipe has gone. */
+  /** Flushes the output, and returns true if the reader of the pipe has closed it. */
   protected final boolean isUnread() {
     return out().checkError() || System.out.checkError();
   }

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Tables for people and JSON for programs. */
+/** Prints command results as text tables or as JSON. */
 public final class Output {
 
   private Output() {}
@@ -21,7 +21,7 @@ public final class Output {
     json(out, kind, Map.of("items", items));
   }
 
-  /** A document of this kind with these fields, sorted by name. */
+  /** Prints a versioned document of the given kind, with its fields sorted by name. */
   public static void json(PrintWriter out, String kind, Map<String, ?> fields) {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("apiVersion", "v1");
@@ -37,11 +37,11 @@ public final class Output {
               .enable(SerializationFeature.INDENT_OUTPUT)
               .writeValueAsString(document));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e); // Maps of strings and lists are always JSON.
+      throw new IllegalStateException(e); // Maps, lists and strings always serialize.
     }
   }
 
-  /** Plain columns, as wide as their widest entry. */
+  /** Prints a table whose columns are as wide as their widest cell. */
   public static void table(PrintWriter out, List<String> columns, List<Map<String, String>> items) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(columns.stream().map(c -> c.toUpperCase(Locale.ROOT)).toList());

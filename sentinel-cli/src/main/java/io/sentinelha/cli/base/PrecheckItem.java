@@ -13,7 +13,7 @@ import java.util.Map;
 public record PrecheckItem(
     String code, String master, String node, boolean blocks, String text, String remedy) {
 
-  /** Asks for a group's items. A supervisor that does not serve the command yields one item. */
+  /** Fetches a group's items. If the supervisor rejects the command, one item says so. */
   public static List<PrecheckItem> ask(Session session, String name) {
     try {
       return session.ask(List.of("PRECHECK", name)).maps().stream().map(PrecheckItem::of).toList();

@@ -1,6 +1,6 @@
 package io.sentinelha.cli.base;
 
-/** A command that cannot be carried out: what to tell the user, and the exit status. */
+/** A command failure, with the message for the user and the exit status. */
 public final class Refusal extends RuntimeException {
 
   public static final int FAILED = 1;

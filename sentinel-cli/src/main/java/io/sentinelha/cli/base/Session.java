@@ -9,10 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One connection to a supervisor. Whatever goes wrong is a {@link Refusal}. */
+/** A connection to a supervisor. Every failure is thrown as a {@link Refusal}. */
 public final class Session implements AutoCloseable {
 
-  /** What a supervisor announced. */
+  /** An event that the supervisor published. */
   public record Event(String name, String details) {
 
     public boolean concerns(String master) {
@@ -39,19 +39,19 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Sends SENTINEL with these words. */
+  /** Sends a SENTINEL subcommand. */
   public Answer ask(List<String> words) {
     List<String> all = new ArrayList<>(words);
     all.add(0, "SENTINEL");
     return call(all.toArray(String[]::new));
   }
 
-  /** From now on it serves only {@link #nextEvent}. */
+  /** Subscribes to all events. Afterwards only {@link #nextEvent} may be called. */
   public void subscribe() {
     call("PSUBSCRIBE", "*");
   }
 
-  /** Waits for an event; a supervisor that is quiet is pinged, so that its loss is noticed. */
+  /** Waits for the next event, and pings an idle supervisor to detect a dead connection. */
   public Event nextEvent() {
     while (true) {
       List<String> words;

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Which supervisor to ask, how to log in, and in which form to print its answer. */
+/** The options shared by client commands (address, login, TLS, --json). Opens connections. */
 public final class Target {
 
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -81,7 +81,7 @@ public final class Target {
     return json;
   }
 
-  /** The same way of asking, at an address that nobody has typed. */
+  /** Returns the same login and TLS options for a discovered peer. */
   public Target at(String otherHost, int otherPort) {
     Target other = new Target();
     other.host = otherHost;
@@ -93,7 +93,7 @@ public final class Target {
     return other;
   }
 
-  /** The other supervisors of a master. */
+  /** Returns the other supervisors of a master. */
   public List<Target> peers(String master) {
     return ask("SENTINELS", master).maps().stream()
         .map(
@@ -102,12 +102,12 @@ public final class Target {
         .toList();
   }
 
-  /** The names of all that it watches. */
+  /** Returns the names of all monitored masters. */
   public List<String> masters() {
     return ask("MASTERS").maps().stream().map(master -> master.getOrDefault("name", "")).toList();
   }
 
-  /** Host and port of a master. */
+  /** Returns the host and port of a master. */
   public List<String> addressOf(String master) {
     List<String> address = ask("GET-MASTER-ADDR-BY-NAME", master).texts();
     if (address.size() != 2) {
@@ -118,7 +118,7 @@ public final class Target {
     return address;
   }
 
-  /** Sends SENTINEL with these words, on a connection of its own. */
+  /** Sends a SENTINEL subcommand on a new connection. */
   public Answer ask(String... words) {
     return ask(PATIENCE, List.of(words));
   }
@@ -160,7 +160,7 @@ public final class Target {
         "no supervisor at " + address() + " (" + why + ")" + (isNamed ? advice : ""));
   }
 
-  /** Prints entries as a table with these columns, or completely as JSON. */
+  /** Prints the given columns as a table or, with --json, all fields. */
   public void print(
       PrintWriter out, String kind, List<Map<String, String>> items, List<String> columns) {
     if (json) {

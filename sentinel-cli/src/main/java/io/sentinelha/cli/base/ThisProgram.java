@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How this program was started, to start it again. */
+/** Reconstructs the command line of this JVM, to start the program as a child process. */
 public final class ThisProgram {
 
   private ThisProgram() {}
 
-  /** The Java runtime with its options, the class path and the main class. */
+  /** Returns the java executable with its options, the class path and the main class. */
   public static List<String> command() {
     List<String> command = new ArrayList<>();
     command.add(ProcessHandle.current().info().command().orElse("java"));
@@ -24,7 +24,7 @@ public final class ThisProgram {
     return command;
   }
 
-  /** The new process may work in another folder. */
+  /** The child may have a different working directory. */
   private static String absolute(String classPath) {
     return Stream.of(classPath.split(File.pathSeparator))
         .map(entry -> Path.of(entry).toAbsolutePath().toString())

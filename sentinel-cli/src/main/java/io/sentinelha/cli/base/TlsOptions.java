@@ -10,7 +10,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine.Option;
 
-/** Encryption towards a supervisor, with the options of redis-cli. */
+/** The TLS options of client commands, named as in redis-cli. */
 final class TlsOptions {
 
   private static final int HANDSHAKE_MILLIS = 5_000;

@@ -3,10 +3,7 @@ package io.sentinelha.cli.base;
 import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
 
-/**
- * For text that repeats what others chose: their names, their answers. Characters that would
- * command a terminal are printed as they are written in a string.
- */
+/** A writer that escapes control characters, so untrusted text cannot control the terminal. */
 public final class VisibleWriter extends PrintWriter {
 
   public VisibleWriter(PrintWriter to) {

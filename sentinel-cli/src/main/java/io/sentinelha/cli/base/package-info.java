@@ -1,4 +1,4 @@
-/** What all commands share: asking a supervisor, printing, and failing with a status. */
+/** Code shared by all commands: connecting to a supervisor, printing, and exit statuses. */
 @NullMarked
 package io.sentinelha.cli.base;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** One failover on this machine, from nothing, told with figures. */
+/** The {@code demo} command: starts a local group, kills its master and times the failover. */
 @Command(
     name = "demo",
     mixinStandardHelpOptions = true,
@@ -71,7 +71,7 @@ public final class DemoCommand implements Callable<Integer> {
 
   @ArgGroup private final Choice choice = new Choice();
 
-  /** What the data nodes are: one of these. */
+  /** The mutually exclusive options that select the data server. */
   private static final class Choice {
 
     @Option(
@@ -126,7 +126,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  /** Also when the user interrupts the demo. The processes go first: they write into the folder. */
+  /** Also runs on Ctrl-C. Kills the processes first, because they write to the directory. */
   private static void cleanUp(Scratch scratch) {
     for (ProcessHandle child : ProcessHandle.current().children().toList()) {
       child.destroyForcibly();

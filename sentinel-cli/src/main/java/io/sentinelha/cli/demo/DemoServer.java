@@ -8,32 +8,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * What the demo's data nodes are.
- *
- * @param name as it is printed
- * @param command the command line without directives
- */
+/** The data server that the demo runs: its display name and its command line. */
 record DemoServer(String name, List<String> command) {
 
-  /** Kinds that have a name of their own on the command line. */
+  /** The values of --servers. */
   enum Kind {
     OURS,
     REDIS
   }
 
-  /** The server of this program, which needs nothing else to be installed. */
   static DemoServer bundled() {
     List<String> command = new ArrayList<>(ThisProgram.command());
     command.add("server");
     return new DemoServer("bundled server", List.copyOf(command));
   }
 
-  /**
-   * A program that is installed, by name or path, and takes directives as redis-server does.
-   *
-   * @throws Refusal if it is not installed
-   */
+  /** Finds a redis-server-compatible program by name or path, or fails the command. */
   static DemoServer installed(String program) {
     boolean found =
         program.indexOf('/') >= 0

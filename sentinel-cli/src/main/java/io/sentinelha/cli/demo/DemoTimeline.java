@@ -10,10 +10,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Everything that the supervisors publish, with the time at which it was heard. */
+/** Subscribes to all supervisors and records each event with its arrival time. */
 final class DemoTimeline implements AutoCloseable {
 
-  /** An event: its name, a blank, its details. */
+  /** An event; the text is its name, a space and its details. */
   record Moment(long nanos, String text) {}
 
   private final Queue<Moment> moments = new ConcurrentLinkedQueue<>();
@@ -39,7 +39,7 @@ final class DemoTimeline implements AutoCloseable {
     return moments.stream().filter(m -> m.nanos() >= nanos).toList();
   }
 
-  /** Whether the whole story was heard. */
+  /** Returns true if every major failover event arrived after the given time. */
   boolean isComplete(long nanos) {
     List<String> texts = after(nanos).stream().map(Moment::text).toList();
     return List.of("+odown", "+elected-leader", "+promoted-slave", "+switch-master").stream()

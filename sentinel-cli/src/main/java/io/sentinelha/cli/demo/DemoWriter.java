@@ -15,9 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * One client that writes through Lettuce's Sentinel support, one acknowledged key after another.
- */
+/** The demo's client: writes one key at a time through Lettuce's Sentinel support. */
 final class DemoWriter implements AutoCloseable {
 
   /** An acknowledged write. */
@@ -61,7 +59,7 @@ final class DemoWriter implements AutoCloseable {
           LockSupport.parkNanos(PAUSE_NANOS);
         }
       } catch (RedisException e) {
-        LockSupport.parkNanos(RETRY_NANOS); // Where the primary is, the supervisors say anew.
+        LockSupport.parkNanos(RETRY_NANOS); // Reconnecting asks the supervisors for the master.
       }
     }
   }
@@ -78,7 +76,7 @@ final class DemoWriter implements AutoCloseable {
     awaitWrite(Optional.empty(), count);
   }
 
-  /** The first write that another server acknowledged after a moment. */
+  /** Waits for the first write that a different server acknowledged after the given time. */
   Write awaitFirstElsewhere(int port, long nanos) {
     return awaitWrite(Optional.of(new Write(0, nanos, port)), 0).orElseThrow();
   }
@@ -100,12 +98,12 @@ final class DemoWriter implements AutoCloseable {
     throw new Refusal(Refusal.FAILED, "no write was acknowledged within a minute");
   }
 
-  /** When the last write before a moment was acknowledged. */
+  /** Returns the time of the last acknowledgement before the given time. */
   long lastBefore(long nanos) {
     return writes.stream().mapToLong(Write::nanos).filter(n -> n < nanos).max().orElse(nanos);
   }
 
-  /** How many acknowledged writes a server does not have. */
+  /** Counts the acknowledged writes that are missing on a server. */
   long missingOn(int port) {
     RedisClient reader = RedisClient.create(RedisURI.create("127.0.0.1", port));
     try {

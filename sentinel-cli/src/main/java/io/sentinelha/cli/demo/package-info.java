@@ -1,4 +1,4 @@
-/** One failover on this machine, from nothing. */
+/** The {@code demo} command, which runs a failover on the local machine. */
 @NullMarked
 package io.sentinelha.cli.demo;
 

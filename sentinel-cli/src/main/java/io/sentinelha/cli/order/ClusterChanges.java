@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The orders that change who belongs to a cluster. */
+/** The {@code cluster} subcommands that change the membership of a supervisor cluster. */
 final class ClusterChanges {
 
   private ClusterChanges() {}

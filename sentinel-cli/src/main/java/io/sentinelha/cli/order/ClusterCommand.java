@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Shows and changes which supervisors belong together. */
+/** The {@code cluster} command: parent of the supervisor membership subcommands. */
 @Command(
     name = "cluster",
     mixinStandardHelpOptions = true,
@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     })
 public final class ClusterCommand implements Runnable {
 
-  /** Longer than any change waits for the others. */
+  /** Longer than the supervisor's own timeout for a membership change. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @Spec private CommandSpec spec;
@@ -48,7 +48,7 @@ public final class ClusterCommand implements Runnable {
     throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
   }
 
-  /** Gives an order, and says how it ended. */
+  /** Sends a SENTINEL CLUSTER subcommand and prints the result. */
   static int order(Target target, PrintWriter out, String done, String... words) {
     String reply =
         target.ask(PATIENCE, Stream.concat(Stream.of("CLUSTER"), Stream.of(words)).toList()).text();

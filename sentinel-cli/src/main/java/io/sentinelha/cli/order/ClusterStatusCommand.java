@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** Shows the members of a cluster. */
+/** The {@code cluster status} command: lists the cluster's members and their reachability. */
 @Command(
     name = "status",
     description = {

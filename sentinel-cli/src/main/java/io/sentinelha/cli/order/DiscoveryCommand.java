@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Whether a supervisor that is in no cluster looks for one. */
+/** The {@code discovery} command: turns a supervisor's automatic cluster discovery on or off. */
 @Command(
     name = "discovery",
     mixinStandardHelpOptions = true,

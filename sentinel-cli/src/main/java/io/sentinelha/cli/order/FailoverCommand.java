@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A failover on one supervisor's word. */
+/** The {@code failover} command: forces a failover on one supervisor, without an election. */
 @Command(
     name = "failover",
     description = {
@@ -25,7 +25,7 @@ public final class FailoverCommand extends ClientCommand {
 
   private static final Duration LOOK = Duration.ofMillis(20);
 
-  /** For up to five seconds a replica may catch up first, which no flag shows. */
+  /** A replica may first catch up for five seconds, during which no flag shows the failover. */
   private static final Duration CATCH_UP = Duration.ofSeconds(6);
 
   @Parameters(paramLabel = "NAME", description = "The master's name.")
@@ -50,7 +50,7 @@ public final class FailoverCommand extends ClientCommand {
     return 0;
   }
 
-  /** The supervisor gives up by itself, after its failover-timeout. */
+  /** Needs no timeout: the supervisor aborts after its failover-timeout. */
   private void awaitEnd(Handover handover) {
     long begunBy = System.nanoTime() + CATCH_UP.toNanos();
     do {

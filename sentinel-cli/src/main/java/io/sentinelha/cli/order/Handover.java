@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a person sees of an ordered change of master: the plan, a question, each step, the end. */
+/** Guides an operator through a manual failover or switchover: plan, confirmation, progress. */
 final class Handover {
 
   private static final Duration LOOK = Duration.ofMillis(20);
@@ -67,7 +67,7 @@ final class Handover {
     }
   }
 
-  /** Whether the former master counted as down although it answered, as with another password. */
+  /** Returns true if the old master is marked as down but replies, for example with NOAUTH. */
   boolean runsOutOfReach() {
     long silence = Long.parseLong(former.getOrDefault("last-ping-reply", "0"));
     long unserved = Long.parseLong(former.getOrDefault("last-ok-ping-reply", "0"));
@@ -79,7 +79,7 @@ final class Handover {
     try {
       return RespClient.toMap(target.ask("WHATIF", name).value()).getOrDefault("headline", "");
     } catch (Refusal e) {
-      return e.text(); // The order may work all the same.
+      return e.text(); // The command itself may still succeed.
     }
   }
 
@@ -93,7 +93,7 @@ final class Handover {
     return said != null && said.toLowerCase(Locale.ROOT).startsWith("y");
   }
 
-  /** Runs an order that returns when the master has moved. */
+  /** Runs a request that returns once the master has changed, and prints events meanwhile. */
   void carryOut(String kind, Runnable order) {
     if (target.wantsJson()) {
       order.run();
@@ -113,9 +113,8 @@ final class Handover {
   }
 
   /**
-   * Refuses unless the former master reports as a replica while its pause lasts. The pause ends by
-   * the clock, so one that hangs beyond it acknowledges the waiting writes before it reads its
-   * order.
+   * Fails unless the old master reports the replica role before its write pause expires. A master
+   * that hangs beyond the pause acknowledges the blocked writes before it reads REPLICAOF.
    */
   void verify() {
     long downAfter = Long.parseLong(former.getOrDefault("down-after-milliseconds", "0"));
@@ -134,7 +133,7 @@ final class Handover {
     }
   }
 
-  /** Looks through lists of lists for the former master's last INFO. */
+  /** Searches the nested INFO-CACHE reply for the old master's last INFO. */
   private boolean saysItFollows(RespValue cached) {
     Map<String, String> info = RespClient.info(cached);
     return ("slave".equals(info.get("role"))

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets no failover of a master begin by itself for a while. */
+/** The {@code pause} command: suspends automatic failover of a master for a limited time. */
 @Command(
     name = "pause",
     mixinStandardHelpOptions = false,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** What a data node has to do before it stops. */
+/** The {@code prestop} command: switches over every master on a data node that is about to stop. */
 @Command(
     name = "prestop",
     description = {
@@ -68,7 +68,7 @@ public final class PrestopCommand extends ClientCommand {
     return 0;
   }
 
-  /** A node that cannot be told from others must not be said to lead nothing. */
+  /** Fails on a malformed or unresolvable address, rather than report that it is not a master. */
   private Predicate<Map<String, String>> isTheNode() {
     int colon = node.lastIndexOf(':');
     if (colon < 1 || !node.substring(colon + 1).matches("[1-9][0-9]{0,4}")) {
@@ -96,7 +96,7 @@ public final class PrestopCommand extends ClientCommand {
     try {
       return List.of(InetAddress.getAllByName(host));
     } catch (UnknownHostException e) {
-      return List.of(); // A master of another group, whose name is not known here.
+      return List.of(); // Another group's master, whose name does not resolve here.
     }
   }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** The commands that remove a replica or a supervisor from a group. */
 public final class RemoveCommands {
 
-  /** Longer than a change of the members or of the replica set waits for the others. */
+  /** Longer than the supervisor's own timeout for a membership or replica set change. */
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private RemoveCommands() {}

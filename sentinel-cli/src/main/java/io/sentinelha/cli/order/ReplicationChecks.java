@@ -54,9 +54,8 @@ final class ReplicationChecks {
   }
 
   /**
-   * Returns the replica to ask for; empty if the supervisor may choose, because any will do.
-   *
-   * @throws Refusal if a node could not replicate from it
+   * Returns the replica to request, or empty if any will do. Fails the command if a node could not
+   * replicate from that replica.
    */
   Optional<Endpoint> approve(Optional<Endpoint> wanted, PrintWriter warnings) {
     List<String> replicas =

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** SENTINEL RESET. */
+/** The {@code reset} command: sends SENTINEL RESET, but refuses while a master is down. */
 @Command(
     name = "reset",
     description = {

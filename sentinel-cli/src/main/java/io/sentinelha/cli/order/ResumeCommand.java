@@ -6,7 +6,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Ends what {@link PauseCommand} began. */
+/** The {@code resume} command: ends a {@link PauseCommand pause} early. */
 @Command(
     name = "resume",
     mixinStandardHelpOptions = false,

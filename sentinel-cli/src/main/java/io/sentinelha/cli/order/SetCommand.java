@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** SENTINEL SET, on one supervisor or on all. */
+/** The {@code set} command: sends SENTINEL SET to one supervisor or to all of them. */
 @Command(
     name = "set",
     description = {
@@ -49,7 +49,7 @@ public final class SetCommand extends ClientCommand {
     List<String> order = Stream.concat(Stream.of("SET", name), settings.stream()).toList();
     List<Target> peers = all ? target.peers(name) : List.of();
     Map<String, String> answers = new LinkedHashMap<>();
-    // What the first one refuses is not tried on the others.
+    // If the first supervisor rejects the change, the others are not tried.
     answers.put(target.address(), target.ask(PATIENCE, order).text());
     peers.forEach(peer -> answers.put(peer.address(), answer(peer, order)));
     target.print(

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** A planned failover that loses no write. */
+/** The {@code switchover} command: a planned change of master that loses no write. */
 @Command(
     name = "switchover",
     mixinStandardHelpOptions = false,
@@ -111,7 +111,7 @@ public final class SwitchoverCommand extends ClientCommand {
                     spec.commandLine(), "--to must be HOST:PORT: got '" + text + "'"));
   }
 
-  /** Orders a switchover, and waits for its end. */
+  /** Sends the switchover request and waits for its reply. */
   static void give(Target target, List<String> order, long timeoutMillis) {
     List<String> words = new ArrayList<>(order);
     words.addAll(List.of("TIMEOUT", Long.toString(timeoutMillis)));

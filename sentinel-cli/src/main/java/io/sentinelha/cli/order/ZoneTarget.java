@@ -16,7 +16,7 @@ final class ZoneTarget {
 
   private ZoneTarget() {}
 
-  /** The replica with the best priority, and then the least lag. */
+  /** Returns the zone's replica with the best priority, and then the least lag. */
   static Endpoint find(Target target, String name, String zone) {
     JsonNode status = Json.tree(target.ask("STATUS", name).text(), target.address());
     return status

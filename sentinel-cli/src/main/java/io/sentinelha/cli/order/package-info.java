@@ -1,4 +1,4 @@
-/** Commands that give running supervisors an order. */
+/** Commands that change the state of running supervisors. */
 @NullMarked
 package io.sentinelha.cli.order;
 

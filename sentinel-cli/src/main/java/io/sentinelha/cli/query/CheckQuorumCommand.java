@@ -5,7 +5,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** SENTINEL CKQUORUM. */
+/** The {@code ckquorum} command: sends SENTINEL CKQUORUM and prints the reply. */
 @Command(
     name = "ckquorum",
     description = "Checks that enough supervisors are there for a failover; fails if not.",

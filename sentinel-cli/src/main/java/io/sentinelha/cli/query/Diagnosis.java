@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Merges what each supervisor finds, and adds what only shows when they are compared. */
+/** Merges the findings of all supervisors, and adds those that only a comparison reveals. */
 final class Diagnosis {
 
   private static final long CLOCK_TOLERANCE_MILLIS = 1_000;
@@ -21,7 +21,7 @@ final class Diagnosis {
 
   private Diagnosis() {}
 
-  /** The worst first. */
+  /** Returns all findings, the most severe first. */
   static List<Problem> of(Survey survey) {
     Diagnosis diagnosis = new Diagnosis();
     survey

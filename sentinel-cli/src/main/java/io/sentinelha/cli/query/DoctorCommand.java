@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Looks for what will hurt before it does. */
+/** The {@code doctor} command: reports misconfigurations and risks, each with a remedy. */
 @Command(
     name = "doctor",
     description = {
@@ -56,7 +56,7 @@ public final class DoctorCommand extends ClientCommand {
     return Diagnosis.exitStatus(problems);
   }
 
-  /** One finding per node and cause. It is a warning if it concerns the present master. */
+  /** Returns one finding per node and cause; a warning if it concerns the current master. */
   private List<Problem> precheck(Survey survey) {
     List<Problem> found = new ArrayList<>();
     try (Session session = target.open()) {

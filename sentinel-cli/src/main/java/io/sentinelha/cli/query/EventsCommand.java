@@ -15,7 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Prints what a supervisor announces. */
+/** The {@code events} command: prints the events that a supervisor publishes. */
 @Command(
     name = "events",
     description = {

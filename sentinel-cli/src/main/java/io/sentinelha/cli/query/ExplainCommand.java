@@ -16,6 +16,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/** The {@code explain} command: collects all supervisors' records of a failover and prints them. */
 @Command(
     name = "explain",
     description = {
@@ -135,7 +136,7 @@ public final class ExplainCommand extends ClientCommand {
               + failover.map(id -> " with the id " + id).orElse("")
               + " is remembered; see 'sentinel history'");
     }
-    // Without a word from the first, the others told of their newest, which may differ.
+    // If the first supervisor had no record, each peer sent its newest, and those may differ.
     String id =
         witnesses.stream()
             .max(Comparator.comparingLong(w -> w.account().path("epoch").asLong()))

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What several supervisors tell of one attempt, put together.
+ * The merged records of several supervisors about one failover attempt.
  *
  * @param witnesses at least one
- * @param silent who told nothing, and why
+ * @param silent for each supervisor without a record, the reason
  */
 record Explanation(String id, List<Witness> witnesses, Map<String, String> silent) {
 
-  /** Who knows most comes first. */
+  /** Roles in a failover, the best informed first. */
   private static final List<String> STANDINGS = List.of("leader", "candidate", "voter", "observer");
 
   private static final Set<String> MILESTONES =
@@ -42,7 +42,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     witnesses = List.copyOf(witnesses);
   }
 
-  /** What one supervisor tells. */
+  /** One supervisor's record. */
   record Witness(String address, JsonNode account) {
 
     String id() {
@@ -59,7 +59,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     }
   }
 
-  /** One line of the common timeline. */
+  /** One entry of the merged timeline. */
   record Line(Witness witness, Instant at, JsonNode moment) {
 
     String what() {
@@ -67,17 +67,17 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     }
   }
 
-  /** A value as text; empty when it is unknown. */
+  /** Returns the value as text, or an empty string if it is missing. */
   static String text(JsonNode value) {
     return value.isNull() || value.isMissingNode() ? "" : value.asText();
   }
 
-  /** The one whose account the others are fitted to: the leader's if it is there. */
+  /** Returns the reference record, which is the leader's if available. */
   Witness main() {
     return witnesses.stream().min(Comparator.comparingInt(Witness::rank)).orElseThrow();
   }
 
-  /** Who tells of the end of it: that there is a new primary outweighs that an attempt failed. */
+  /** Returns the record that decides the outcome. A successful switch outranks a failed attempt. */
   Witness end() {
     return witnesses.stream()
         .filter(w -> w.text("outcome").equals("switched"))
@@ -85,7 +85,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
         .orElse(main());
   }
 
-  /** Addresses of supervisors by id. */
+  /** Returns supervisor addresses by ID. */
   Map<String, String> names() {
     Map<String, String> names = new LinkedHashMap<>();
     for (Witness witness : witnesses) {
@@ -99,7 +99,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     return names;
   }
 
-  /** From where times are counted: the last sign of life, or the first thing that happened. */
+  /** Returns the timeline's origin: the master's last valid reply, or else the first entry. */
   Instant start() {
     Optional<Instant> sign = time(main().account().path("lastSignOfLife"));
     return sign.or(() -> timeline().stream().findFirst().map(Line::at)).orElse(Instant.EPOCH);
@@ -120,7 +120,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     return lines;
   }
 
-  /** The first and the last of the main witness's important moments. */
+  /** Returns the first and the latest major entries of the reference record. */
   List<Line> milestones() {
     Witness main = main();
     List<Line> lines =
@@ -137,7 +137,9 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
     return lines;
   }
 
-  /** Whom a witness names; if the leader died before it could tell, whom enough voted for. */
+  /**
+   * Returns the recorded leader or, if it died without a record, the candidate with enough votes.
+   */
   Optional<String> leader() {
     List<String> candidates =
         votes().values().stream()
@@ -156,7 +158,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
                     .findFirst());
   }
 
-  /** A replica that became a master in an attempt that nobody saw succeed. */
+  /** Returns a replica that became a master although no supervisor saw the attempt succeed. */
   Optional<String> promotedAllTheSame() {
     return timeline().stream()
         .filter(line -> line.what().equals("claims-role"))
@@ -164,9 +166,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
         .findFirst();
   }
 
-  /**
-   * Why a voter could not save its vote; empty if another heard that vote, so that it was saved.
-   */
+  /** Returns why a voter could not save its vote; empty if a peer received that vote. */
   Optional<String> whyUnsaved(String voter) {
     boolean wasHeard =
         witnesses.stream()
@@ -183,7 +183,7 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
         .findFirst();
   }
 
-  /** Each voter's vote: as the main witness saw it, unless others know of one that it missed. */
+  /** Returns each voter's vote from the reference record, completed from the other records. */
   Map<String, JsonNode> votes() {
     Map<String, JsonNode> votes = new LinkedHashMap<>();
     main().account().path("votes").forEach(v -> votes.put(text(v.path("voter")), v));

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells a failover in plain words, what matters most first. */
+/** Formats a failover explanation for the terminal, with the outcome first. */
 final class ExplanationText {
 
   private static final Map<String, String> PHASES = phases();
@@ -49,7 +49,7 @@ final class ExplanationText {
     return phases;
   }
 
-  /** Without details it fits on a screen. */
+  /** Without details, the output fits on one screen. */
   static void print(PrintWriter out, Explanation explanation, boolean hasDetails) {
     ExplanationText text = new ExplanationText(out, explanation);
     text.headline();
@@ -71,8 +71,6 @@ final class ExplanationText {
     }
     out.flush();
   }
-
-  // The headline.
 
   private void headline() {
     Witness end = all.end();
@@ -169,7 +167,7 @@ final class ExplanationText {
         + " needed)";
   }
 
-  /** A switchover is ordered too, but has its votes. */
+  /** A switchover is also manual, but it has an election. */
   private boolean isWithoutElection() {
     return main.text("cause").equals("ordered")
         && all.votes().values().stream().allMatch(vote -> !vote.path("askedAt").isTextual());
@@ -183,8 +181,6 @@ final class ExplanationText {
     }
     return Optional.empty();
   }
-
-  // The sections.
 
   private void timeline(List<Line> lines) {
     out.println();
@@ -320,8 +316,6 @@ final class ExplanationText {
     }
     all.silent().forEach((address, why) -> out.println("  " + address + "  told nothing: " + why));
   }
-
-  // Words.
 
   private boolean isMain(Line line) {
     return line.witness().address().equals(main.address());

@@ -15,6 +15,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/** The {@code history} command: lists the failovers that a supervisor has on record. */
 @Command(
     name = "history",
     description = {
@@ -79,17 +80,14 @@ public final class HistoryCommand extends ClientCommand {
 
   private record Dated(Instant end, Map<String, String> fields) {}
 
-  /**
-   * Puts the lists of several masters together by when attempts ended. Each list stays in its
-   * order, which is that of the supervisor.
-   */
+  /** Merges the lists of several masters by end time, and keeps the order within each list. */
   public static List<Map<String, String>> newestFirst(List<List<Map<String, String>>> lists) {
     List<Dated> all = new ArrayList<>();
     for (List<Map<String, String>> list : lists) {
       Deque<Dated> dated = new ArrayDeque<>();
       Instant latest = Instant.MIN;
       for (int i = list.size() - 1; i >= 0; i--) {
-        // Not every attempt tells its duration; none ended before the one that it followed.
+        // Some attempts have no duration, but none ended before its predecessor.
         Instant end = end(list.get(i));
         latest = end.isAfter(latest) ? end : latest;
         dated.push(new Dated(latest, list.get(i)));
@@ -100,7 +98,7 @@ public final class HistoryCommand extends ClientCommand {
     return all.stream().map(Dated::fields).toList();
   }
 
-  /** About when it ended: the outage is counted from the last sign of life, "began" from later. */
+  /** Estimates the end time. The outage starts at the last valid reply, before "began". */
   private static Instant end(Map<String, String> fields) {
     try {
       return Instant.parse(fields.getOrDefault("began", ""))

@@ -9,21 +9,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells in plain words what a failover cost, or a restart without one. */
+/** Describes the writes that a failover or a master restart lost. */
 final class LossText {
 
   private static final String EXACT = "exact";
   private static final String AT_LEAST = "at-least";
   private static final String UNKNOWN = "unknown";
 
-  /** What is worth more comes later. */
+  /** From least to most reliable. */
   private static final List<String> CERTAINTIES = List.of(UNKNOWN, AT_LEAST, EXACT);
 
   private final JsonNode loss;
   private final boolean isRestart;
   private final String whose;
 
-  /** Whoever compared the very ends is right; of lower bounds, the greatest. */
+  /** Prefers an exact figure, and otherwise the greatest lower bound. */
   LossText(Explanation all) {
     this.loss =
         all.witnesses().stream()
@@ -37,7 +37,7 @@ final class LossText {
     this.whose = isRestart ? "the master" : "the old master";
   }
 
-  /** The first release does not say it, and means nothing by 0. */
+  /** Records from the first release have no certainty, and their 0 means unknown. */
   private static String certainty(JsonNode loss) {
     String told = text(loss.path("certainty"));
     if (CERTAINTIES.contains(told)) {
@@ -62,7 +62,7 @@ final class LossText {
     };
   }
 
-  /** What the figure rests on, and when the missing writes were taken. */
+  /** Returns the offsets behind the figure, and when the missing writes were acknowledged. */
   List<String> details() {
     List<String> lines = new ArrayList<>();
     String former = text(loss.path("formerOffset"));

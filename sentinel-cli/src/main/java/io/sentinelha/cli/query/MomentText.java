@@ -3,7 +3,7 @@ package io.sentinelha.cli.query;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 
-/** One moment of a time line, as what the supervisor does. */
+/** Describes one entry of a failover timeline as an action of the supervisor. */
 final class MomentText {
 
   private MomentText() {}
@@ -48,7 +48,7 @@ final class MomentText {
     };
   }
 
-  /** The same text with addresses in the place of ids. */
+  /** Replaces supervisor IDs in the text with their addresses. */
   static String named(String text, Map<String, String> names) {
     String named = text;
     for (Map.Entry<String, String> name : names.entrySet()) {

@@ -9,14 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The masters that are down now. Commands about the past or about what might happen say this first.
- *
- * @param masters as the status document has them
- */
+/** The status entries of the masters that are down now. Queries print these first. */
 record Outages(List<JsonNode> masters) {
 
-  /** None where the supervisor does not tell, so that the command itself still works. */
+  /** Returns none if the status request fails, so that the calling command still works. */
   static Outages at(Target target, Optional<String> name) {
     try {
       boolean isAnyDown =
@@ -51,7 +47,7 @@ record Outages(List<JsonNode> masters) {
     }
   }
 
-  /** What the supervisor has seen since it found each down. */
+  /** Prints what the supervisor has observed since it marked each master as down. */
   void printTimelines(PrintWriter out) {
     for (JsonNode master : masters) {
       Map<String, String> names = new HashMap<>();

@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A finding as the command line shows it.
+ * A problem that {@code status} or {@code doctor} reports, with its remedy.
  *
- * @param master empty when it is about a supervisor
- * @param forMillis null when it is not known since when
+ * @param master empty if it concerns a supervisor
+ * @param forMillis how long it has lasted; null if unknown
  */
 record Problem(
     String severity,

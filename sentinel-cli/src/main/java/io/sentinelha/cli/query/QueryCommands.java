@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Commands that ask a running supervisor, ours or Redis'. */
+/** The listing commands, which also work against Redis Sentinel. */
 public final class QueryCommands {
 
   private QueryCommands() {}

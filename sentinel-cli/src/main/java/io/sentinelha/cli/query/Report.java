@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one supervisor answered to SENTINEL STATUS.
+ * One supervisor's reply to SENTINEL STATUS.
  *
- * @param clockAheadMillis how far its clock is ahead of ours at least; negative when it is behind
+ * @param clockAheadMillis lower bound of its clock's lead over the local one; negative if behind
  */
 record Report(String address, JsonNode status, long clockAheadMillis) {
 

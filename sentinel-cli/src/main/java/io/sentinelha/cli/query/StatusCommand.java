@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The first command to type when something is wrong. */
+/** The {@code status} command: shows a group's problems and nodes as all supervisors see them. */
 @Command(
     name = "status",
     description = {

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A group on one screen: what is wrong first, then who is there. */
+/** Formats a group's status for the terminal: problems first, then nodes and supervisors. */
 final class StatusText {
 
-  /** With more masters than these, the healthy ones get a line each. */
+  /** With more masters than this, each healthy one gets a single line. */
   private static final int MOST_IN_FULL = 3;
 
   private static final int MOST_ALIKE = 10;

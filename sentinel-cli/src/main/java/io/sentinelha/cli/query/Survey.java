@@ -14,17 +14,17 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
- * What all supervisors of a group report.
+ * The status replies of all supervisors of a group.
  *
- * @param reports that of the supervisor that was named comes first
- * @param silent why each of the others gave none, by address
+ * @param reports the contacted supervisor's comes first
+ * @param silent the error for each supervisor that gave no status, by address
  */
 record Survey(List<Report> reports, Map<String, Refusal> silent) {
 
   /** One master as one supervisor sees it. */
   record Sight(String supervisor, String zone, JsonNode master) {}
 
-  /** Asks one supervisor, and then at once all that it knows. */
+  /** Queries one supervisor, and then all its peers in parallel. */
   static Survey of(Target first, Optional<String> master) {
     Report own = Report.of(first, master);
     Map<String, Refusal> silent = new ConcurrentSkipListMap<>();
@@ -59,7 +59,7 @@ record Survey(List<Report> reports, Map<String, Refusal> silent) {
     }
   }
 
-  /** By master; the sight with the newest address comes first. */
+  /** Returns the views of each master, the one with the highest epoch first. */
   Map<String, List<Sight>> sights() {
     Map<String, List<Sight>> all = new LinkedHashMap<>();
     for (Report report : reports) {

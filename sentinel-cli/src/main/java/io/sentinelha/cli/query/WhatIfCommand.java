@@ -15,7 +15,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Asks a supervisor what would happen if a master died now. */
+/** The {@code what-if} command: prints a supervisor's prediction for a master or zone failure. */
 @Command(
     name = "what-if",
     description = {

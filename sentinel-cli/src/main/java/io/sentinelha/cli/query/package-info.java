@@ -1,4 +1,4 @@
-/** Commands that ask running supervisors and change nothing. */
+/** Read-only commands that query running supervisors. */
 @NullMarked
 package io.sentinelha.cli.query;
 
