@@ -1,7 +1,7 @@
 # Scrapes three supervisors whose configuration says, for example:
 #
 #   metrics-port 9121
-#   metrics-bind 10.0.0.11        (the default, 127.0.0.1, serves only a Prometheus beside it)
+#   metrics-bind 10.0.0.11        (the default, 127.0.0.1, serves only a local Prometheus)
 #
 # Check with: promtool check config deploy/prometheus.yml
 

@@ -29,7 +29,7 @@ tests:
           - labels: 'ALERTS{alertname="SentinelNoQuorum", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 12m, expr: *firing }
-  - name: no supervisor has a fit replica
+  - name: no supervisor has an eligible replica
     interval: 1m
     input_series:
       - { series: 'sentinelha_promotable_replicas{job="sentinel", instance="a", master_name="m"}', values: '0x19' }
@@ -42,7 +42,7 @@ tests:
           - labels: 'ALERTS{alertname="SentinelNoPromotableReplica", alertstate="firing", severity="critical", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 12m, expr: *firing }
-  - name: two addresses for long
+  - name: supervisors disagree on the master for a long time
     interval: 1m
     input_series:
       - { series: 'redis_sentinel_master_status{job="sentinel", instance="a", master_name="m", master_address="x"}', values: '1x29' }
@@ -83,7 +83,7 @@ tests:
           - labels: 'ALERTS{alertname="SentinelFailover", alertstate="firing", severity="warning", job="sentinel", master_name="m"}'
             value: 1
       - { eval_time: 12m, expr: *firing }
-  - name: a loss alerts for a while, not for ever
+  - name: the alert for lost writes resolves after a while
     interval: 1m
     input_series:
       - { series: 'sentinelha_last_loss_bytes{job="sentinel", instance="a", master_name="m"}', values: '0x4 70x29' }

@@ -36,13 +36,13 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "Supervisors name different masters for {{ $labels.master_name }}. Check the network between them."
+          summary: "Supervisors report different masters for {{ $labels.master_name }}. Check the network between them."
       - alert: SentinelWritesRefused
         expr: min by (job, master_name) (sentinelha_guard_unsatisfied) == 1
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.master_name }} refuses writes: too few replicas keep up."
+          summary: "{{ $labels.master_name }} rejects writes: too few replicas are in sync."
       - alert: SentinelFailover
         expr: time() - max by (job, master_name) (sentinelha_last_switch_timestamp_seconds{trigger="automatic"}) < 300
         labels: { severity: warning }

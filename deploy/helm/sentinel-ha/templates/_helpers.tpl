@@ -2,7 +2,7 @@
 {{ .Values.fullnameOverride | default .Release.Name | trunc 42 | trimSuffix "-" }}
 {{- end }}
 
-{{/* What follows a pod's name in DNS. */}}
+{{/* The DNS suffix of a pod's name. */}}
 {{- define "ha.domain" -}}
 {{ include "ha.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
@@ -16,7 +16,7 @@ app.kubernetes.io/component: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/* A StatefulSet up to its container. Takes root, component, values and config. */}}
+{{/* A StatefulSet, up to its container. Takes root, component, values and config. */}}
 {{- define "ha.statefulSet" -}}
 {{- $labels := include "ha.labels" (list .root .component) -}}
 {{- $name := include "ha.name" .root -}}
@@ -65,7 +65,7 @@ spec:
         - { name: tmp, emptyDir: {} }
 {{- end }}
 
-{{/* What both containers have; ends inside the list of variables. */}}
+{{/* Settings shared by both containers. Ends inside the env list. */}}
 {{- define "ha.container" -}}
 securityContext:
   { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }

@@ -13,7 +13,7 @@ rules:
     resources: [pods]
     verbs: [patch]
     resourceNames:
-      {{- /* Some more: the label must be taken off a master whose pod is being scaled away. */}}
+      {{- /* Extra pod names: the label must be removable from a master that is scaled away. */}}
       {{- range until (int (add .Values.replica.replicaCount 4)) }}
       - {{ $name }}-redis-{{ . }}
       {{- end }}

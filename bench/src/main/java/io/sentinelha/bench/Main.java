@@ -20,7 +20,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "bench",
     mixinStandardHelpOptions = true,
-    description = "Measurements side by side with redis-sentinel and redis-server.",
+    description = "Benchmarks that compare Sentinel HA with redis-sentinel and redis-server.",
     subcommands = {
       FailoverBench.class,
       SwitchoverBench.class,

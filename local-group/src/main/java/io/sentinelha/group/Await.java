@@ -47,6 +47,7 @@ public final class Await {
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    throw new IllegalStateException("not within " + millis + " ms: " + what + reason);
+    throw new IllegalStateException(
+        "timed out after " + millis + " ms waiting until: " + what + reason);
   }
 }

@@ -143,7 +143,7 @@ public final class ContainerGroup extends LocalGroup<ContainerNode> {
   /** Waits until the given supervisors agree on a new master, and returns it. */
   public ContainerNode awaitOtherPrimary(ContainerNode old, int millis, ContainerNode... asked) {
     Await.until(
-        "a primary other than " + old.name,
+        "a master other than " + old.name,
         millis,
         () -> {
           ContainerNode first = masterAt(asked[0]);

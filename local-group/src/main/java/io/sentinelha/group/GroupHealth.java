@@ -102,7 +102,7 @@ final class GroupHealth {
   private static void require(Node node, Map<String, String> told, Map<String, String> wanted)
       throws IOException {
     if (!told.entrySet().containsAll(wanted.entrySet())) {
-      throw new IOException(node.name() + " should say " + wanted + " but says " + told);
+      throw new IOException(node.name() + " should report " + wanted + " but reports " + told);
     }
   }
 

@@ -142,7 +142,7 @@ public abstract class LocalGroup<N extends Node> implements AutoCloseable {
       return servers.stream()
           .filter(server -> address(server).equals(named))
           .findFirst()
-          .orElseThrow(() -> new IOException(named + " is none of the data nodes"));
+          .orElseThrow(() -> new IOException(named + " is not a data node of this group"));
     }
   }
 

@@ -197,7 +197,7 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
     int old = primaryPort;
     Set<Integer> named = new HashSet<>();
     Await.until(
-        "all supervisors name another primary than " + old,
+        "all supervisors report a master other than " + old,
         millis,
         () -> {
           named.clear();

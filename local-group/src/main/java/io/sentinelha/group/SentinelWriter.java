@@ -235,7 +235,7 @@ public final class SentinelWriter implements AutoCloseable {
         RespValue reply = client.receive(5_000);
         List<RespValue> values = RespClient.elements(reply);
         if (values.size() != part.size()) {
-          throw new IOException(port + " does not tell what it has: " + RespClient.text(reply));
+          throw new IOException(port + " rejected MGET: " + RespClient.text(reply));
         }
         for (int i = 0; i < part.size(); i++) {
           if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {

@@ -111,7 +111,7 @@ public final class ServerProcess implements Node {
     List<String> words = List.of("kill", "-" + signal, Long.toString(process.pid()));
     Process kill = new ProcessBuilder(words).inheritIO().start();
     if (kill.waitFor() != 0) {
-      throw new IOException("no signal " + signal + " to " + name);
+      throw new IOException("cannot send SIG" + signal + " to " + name);
     }
   }
 

@@ -46,14 +46,14 @@ public final class Access {
       throw new IOException(
           "metrics-token-file "
               + file
-              + " cannot be read: it must exist and be readable for this user",
+              + " cannot be read: it must exist and be readable by this user",
           e);
     }
     if (!text.matches("[!-~]{" + SHORTEST_TOKEN + ",1024}")) {
       throw new IOException(
           "metrics-token-file "
               + file
-              + " must hold one word of "
+              + " must hold one token of "
               + SHORTEST_TOKEN
               + " to 1024 ASCII characters; make one with 'openssl rand -hex 32'");
     }
@@ -81,7 +81,8 @@ public final class Access {
   private Page refusal() {
     return token.isEmpty()
         ? Page.text(
-            403, "this needs a token, and the supervisor has none: set metrics-token-file\n")
+            403,
+            "this request needs a token, but the supervisor has none: set metrics-token-file\n")
         : new Page(
             401,
             Page.TEXT_TYPE,

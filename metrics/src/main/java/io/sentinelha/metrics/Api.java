@@ -30,7 +30,7 @@ public final class Api {
   private static final Set<String> ORDERS = Set.of("switchover", "failover", "pause", "resume");
   private static final Pattern ADDRESS = Pattern.compile("\\[?([\\w.:-]+?)]?:([1-9]\\d{0,4})");
   private static final Page NO_SUCH_MASTER =
-      Page.text(404, "no master of that name is watched; see /status\n");
+      Page.text(404, "no master with that name is monitored; see /status\n");
 
   private final Overview overview;
   private final Controls controls;
@@ -53,7 +53,7 @@ public final class Api {
             .count();
     return unknown == 0
         ? Page.text(200, "ready\n")
-        : Page.text(503, "masters not heard yet: " + unknown + "\n");
+        : Page.text(503, "masters without an INFO reply yet: " + unknown + "\n");
   }
 
   CompletableFuture<Page> status(Request request) {
@@ -109,7 +109,7 @@ public final class Api {
           overview
               .account(name, request.text("failover"))
               .map(Page::json)
-              .orElse(Page.text(404, "no such failover is remembered\n"))
+              .orElse(Page.text(404, "no such failover is on record\n"))
               .now();
       default ->
           Page.text(
@@ -138,7 +138,7 @@ public final class Api {
   private static String node(Request request) {
     return request
         .text("node")
-        .orElseThrow(() -> new Request.Malformed("name the data node: ?node=HOST:PORT"));
+        .orElseThrow(() -> new Request.Malformed("missing parameter: ?node=HOST:PORT"));
   }
 
   private static Endpoint address(String text) {

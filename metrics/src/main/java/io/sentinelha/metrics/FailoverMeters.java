@@ -105,7 +105,7 @@ final class FailoverMeters {
     GaugeSnapshot.Builder gauge =
         GaugeSnapshot.builder()
             .name("sentinelha_last_switch_timestamp_seconds")
-            .help("When this supervisor last saw the master move");
+            .help("Time at which this supervisor last saw the master change");
     switches.forEach(
         (name, last) ->
             gauge.dataPoint(
@@ -133,7 +133,8 @@ final class FailoverMeters {
 
   private Timer outage(String trigger) {
     return Timer.builder("sentinelha.failover.outage")
-        .description("From the last sign of life, or the order, until the new master was known")
+        .description(
+            "Time from the last valid reply, or the manual request, until the new master was known")
         .tag("trigger", trigger)
         .serviceLevelObjectives(BUCKETS)
         .register(registry);
@@ -141,7 +142,7 @@ final class FailoverMeters {
 
   private Counter votes(Account.Vote.State state) {
     return Counter.builder("sentinelha.failover.votes")
-        .description("What voters answered in the elections that this supervisor won")
+        .description("Voter replies in the elections that this supervisor won")
         .tag("state", word(state))
         .register(registry);
   }

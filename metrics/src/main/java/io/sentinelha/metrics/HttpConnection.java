@@ -106,7 +106,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
       send(
           ctx,
           request,
-          Page.text(400, "a % in the address must be followed by two hexadecimal digits\n"),
+          Page.text(400, "a % in the URL must be followed by two hexadecimal digits\n"),
           false);
       return;
     }

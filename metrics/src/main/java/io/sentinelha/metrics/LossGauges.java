@@ -25,15 +25,15 @@ final class LossGauges {
     GaugeSnapshot.Builder bytes =
         GaugeSnapshot.builder()
             .name("sentinelha_last_loss_bytes")
-            .help("Bytes of writes that the last failover or restart cost, as far as compared");
+            .help("Bytes of writes known to be lost in the last failover or restart");
     GaugeSnapshot.Builder unknown =
         GaugeSnapshot.builder()
             .name("sentinelha_last_loss_unknown")
-            .help("1 while nothing tells whether the last failover or restart cost writes");
+            .help("1 if it is unknown whether the last failover or restart lost writes");
     GaugeSnapshot.Builder window =
         GaugeSnapshot.builder()
             .name("sentinelha_last_loss_window_seconds")
-            .help("Length of the time in which writes were taken that may be missing");
+            .help("Length of the period in which the possibly lost writes were accepted");
     for (PrimaryView primary : primaries) {
       if (primary.lastLoss().isPresent()) {
         Loss loss = primary.lastLoss().get();

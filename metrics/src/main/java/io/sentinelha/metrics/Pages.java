@@ -14,7 +14,8 @@ final class Pages {
   private static final Page NOT_FOUND =
       Page.text(
           404,
-          "not found; here are /, /metrics, /healthz, /readyz, /status, /events and /masters/NAME/...\n");
+          "not found; available: /, /metrics, /healthz, /readyz, /status, /events and"
+              + " /masters/NAME/...\n");
 
   private final SupervisorMetrics metrics;
   private final Supplier<HttpEndpoint.Health> health;
@@ -71,7 +72,7 @@ final class Pages {
       return Page.text(400, malformed.getMessage() + "\n");
     }
     if (wrapped.getCause() instanceof RejectedExecutionException) {
-      return Page.text(503, "too many questions at once; ask again\n");
+      return Page.text(503, "too many concurrent requests; try again\n");
     }
     log.atError().setCause(wrapped).log("the HTTP endpoint could not answer");
     return Page.text(500, "internal error\n");

@@ -99,32 +99,32 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   public SupervisorMetrics() {
     saves =
         Timer.builder("sentinelha.config.write.duration")
-            .description("Time to make state durable, flush to disk included")
+            .description("Time to save the state, including fsync")
             .serviceLevelObjectives(SAVE_BUCKETS)
             .register(registry);
     failedSaves =
         Counter.builder("sentinelha.config.write.failures")
-            .description("Saves of state that failed")
+            .description("Failed attempts to save the state")
             .register(registry);
     batches =
         Timer.builder("sentinelha.engine.batch.duration")
-            .description("Time the engine was busy with one batch of events")
+            .description("Time the engine took to process one batch of events")
             .serviceLevelObjectives(COMMAND_BUCKETS)
             .register(registry);
     recorded =
         Counter.builder("sentinelha.recorder.written")
             .baseUnit("bytes")
-            .description("Written by the flight recorder")
+            .description("Bytes written by the flight recorder")
             .register(registry);
     unrecorded =
         Counter.builder("sentinelha.recorder.dropped.events")
-            .description("Events that are missing in the recording")
+            .description("Events dropped from the recording")
             .register(registry);
     Gauge.builder("redis.sentinel.running.scripts", runningScripts, AtomicInteger::get)
-        .description("Scripts that run")
+        .description("Running scripts")
         .register(registry);
     Gauge.builder("redis.sentinel.scripts.queue.length", knownScripts, AtomicInteger::get)
-        .description("Scripts that run or wait")
+        .description("Running and queued scripts")
         .register(registry);
     EXPECTED_EVENTS.forEach(this::events);
     new JvmMemoryMetrics().bindTo(registry);
@@ -150,7 +150,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
     if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
       FunctionCounter.builder("process.cpu", system, s -> s.getProcessCpuTime() / NANOS_PER_SECOND)
           .baseUnit("seconds")
-          .description("Processor time used, user and system together")
+          .description("User and system CPU time")
           .register(registry);
     }
   }
@@ -225,7 +225,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
 
   private Timer duration(String command, String result) {
     return Timer.builder("sentinelha.command.duration")
-        .description("Time from the turn of a request to its reply")
+        .description("Time from the start of processing a command to its reply")
         .tag("command", command)
         .tag("result", result)
         .serviceLevelObjectives(COMMAND_BUCKETS)
@@ -235,7 +235,7 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   @Override
   public void onRejected(String reason) {
     Counter.builder("sentinelha.rejected.connections")
-        .description("Clients turned away, by reason")
+        .description("Rejected client connections by reason")
         .tag("reason", reason)
         .register(registry)
         .increment();

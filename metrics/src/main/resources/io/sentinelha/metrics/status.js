@@ -8,15 +8,15 @@ const OPEN_AT_FIRST = 3;
 const TONES = ["critical", "warning", "ok"];
 const TONE_WORDS = { critical: "needs attention now", warning: "degraded", ok: "healthy" };
 const MILESTONES = {
-  down: "found down",
+  down: "marked down",
   agreed: "quorum agreed",
   voted: "voted",
   elected: "elected",
   selected: "replica chosen",
   promoted: "promoted",
-  saved: "clients told",
+  saved: "clients notified",
   switched: "switched",
-  aborted: "given up",
+  aborted: "aborted",
 };
 
 const byId = (id) => document.getElementById(id);
@@ -33,7 +33,7 @@ function element(tag, className, ...children) {
   return made;
 }
 
-/** Leaves equal content alone, so that a selection and a screen reader keep their place. */
+/** Replaces content only if it changed, to keep text selection and screen reader position. */
 function show(parent, ...children) {
   const next = parent.cloneNode(false);
   next.append(...children);
@@ -85,7 +85,7 @@ function dataNode({ role, address, state, lagBytes }) {
 
 function supervisor({ address, state, findsMasterDown }) {
   if (state === "down") return box("warning", address, "not reachable");
-  return findsMasterDown ? box("critical", address, "finds the master down") : box("ok", address, "up");
+  return findsMasterDown ? box("critical", address, "sees the master down") : box("ok", address, "up");
 }
 
 function timeline(account) {
@@ -114,7 +114,7 @@ function lossInWords({ certainty, atLeastBytes }) {
 
 async function lastFailover(path) {
   const [last] = (await get(`${path}/history?count=1`)).items;
-  if (!last) return [element("p", "note", "None is remembered.")];
+  if (!last) return [element("p", "note", "None on record.")];
   const account = await get(`${path}/explain`);
   const what = account.to ? `From ${account.from} to ${account.to}` : `${account.outcome}: ${account.reason}`;
   const when = new Date(last.began).toLocaleString();
@@ -188,7 +188,7 @@ function announce(className, text) {
 
 function summarize(status) {
   const [worst] = status.masters;
-  if (!worst) announce("warning", "No master is watched.");
+  if (!worst) announce("warning", "No master is monitored.");
   else if (tone(worst) !== "ok") announce(tone(worst), `${worst.name}: ${faults(worst)[0].text}`);
   else if (tone(status) !== "ok") announce(tone(status), `This supervisor ${faults(status)[0].text}`);
   else if (status.masters.length === 1) announce("ok", `${worst.name} is healthy.`);
@@ -236,7 +236,7 @@ async function refresh() {
 
 async function askForToken() {
   const wasWrong = sessionStorage.getItem("token") !== null;
-  announce("warning", wasWrong ? "That is not the token." : "Enter the token of metrics-token-file.");
+  announce("warning", wasWrong ? "Wrong token." : "Enter the token of metrics-token-file.");
   byId("login").hidden = false;
   byId("token").focus();
   await new Promise((done) => byId("login").addEventListener("submit", done, { once: true }));

@@ -80,7 +80,7 @@ final class ApiTest {
       replica?node=127.0.0.1:6381 | 503 it is down
       replica?node=127.0.0.1:6380&lag=100 | 200 replica
       replica?node=127.0.0.1:6380&lag=99  | 503 it lags by 100 bytes
-      primary                     | 400 name the data node
+      primary                     | 400 missing parameter
       replica?node=x&lag=1MB      | 400 lag must be a number
       history?count=3             | 200 {"apiVersion":"v1","kind":"FailoverList","items":[{"count":"3"}]}
       history?count=0             | 400 count must be a number from 1

@@ -73,10 +73,10 @@ final class HttpEndpointTest {
     assertThat(once("GET /healthz" + GET))
         .startsWith("HTTP/1.1 200 OK\r\n")
         .endsWith("\r\n\r\nok\n");
-    health.set(new Health(false, "the engine does not get its turn\n"));
+    health.set(new Health(false, "the event loop is not responding\n"));
     assertThat(once("GET /healthz" + GET))
         .startsWith("HTTP/1.1 503 ")
-        .endsWith("\r\n\r\nthe engine does not get its turn\n");
+        .endsWith("\r\n\r\nthe event loop is not responding\n");
   }
 
   @Test
@@ -92,7 +92,7 @@ final class HttpEndpointTest {
     for (String path : List.of("/metrics/", "/metrics/x", "/healthz2", "/../metrics", "*")) {
       assertThat(once("GET " + path + GET)).as(path).startsWith("HTTP/1.1 404 ");
     }
-    assertThat(once("GET /x" + GET)).contains("not found; here are /, /metrics");
+    assertThat(once("GET /x" + GET)).contains("not found; available: /, /metrics");
     assertThat(once("GET /%zz" + GET)).startsWith("HTTP/1.1 400 ");
   }
 

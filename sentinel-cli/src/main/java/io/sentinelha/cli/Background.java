@@ -64,8 +64,7 @@ final class Background {
           Refusal.FAILED,
           "cannot run in the background ("
               + e.getMessage()
-              + "); set 'daemonize no' and let a"
-              + " service manager do it");
+              + "); set 'daemonize no' and use a service manager");
     }
   }
 
@@ -76,7 +75,8 @@ final class Background {
       throw new Refusal(
           Refusal.FAILED,
           file
-              + " cannot be read a second time, which 'daemonize yes' needs: name a plain file, or - for standard input");
+              + " cannot be read twice, as 'daemonize yes' requires; use a regular file, or - for"
+              + " standard input");
     }
   }
 }

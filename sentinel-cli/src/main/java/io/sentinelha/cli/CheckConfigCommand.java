@@ -24,16 +24,16 @@ import picocli.CommandLine.Spec;
     name = "check-config",
     mixinStandardHelpOptions = true,
     description = {
-      "Checks a sentinel.conf without starting anything and without writing to it.",
+      "Validates a sentinel.conf without starting a supervisor or changing the file.",
       "",
-      "Prints every error with file, line, directive, rule and value to standard error; warnings,"
-          + " lines without effect and a summary to standard output."
+      "Errors go to standard error with file, line, directive, rule and value."
+          + " Warnings, ignored directives and a summary go to standard output."
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:a supervisor would start with it; there may be warnings",
-      "1:it would not",
-      "2:wrong usage of the command line"
+      "0:the configuration is valid; there may be warnings",
+      "1:the configuration is invalid",
+      "2:invalid command line"
     },
     footerHeading = "%nExample:%n",
     footer = {
@@ -50,8 +50,8 @@ final class CheckConfigCommand implements Callable<Integer> {
   @Option(
       names = "--elsewhere",
       description =
-          "The file is meant for another machine: folders, scripts and included files that are"
-              + " missing on this one are warnings.")
+          "The file is for another machine: report missing directories, scripts and"
+              + " included files as warnings.")
   private boolean elsewhere;
 
   @Override

@@ -84,7 +84,7 @@ final class Daemon implements AutoCloseable {
   private static HttpEndpoint.Health health(Supervisor supervisor) {
     return supervisor.isAlive()
         ? new HttpEndpoint.Health(true, "ok\n")
-        : new HttpEndpoint.Health(false, "the engine does not get its turn\n");
+        : new HttpEndpoint.Health(false, "the supervisor's event loop is not responding\n");
   }
 
   private record ThisProcess(Runnable end) implements Supervisor.Owner {

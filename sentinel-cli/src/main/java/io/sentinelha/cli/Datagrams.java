@@ -42,7 +42,7 @@ final class Datagrams implements AutoCloseable {
     int sent =
         socket.sendToDomainSocket(buffer, 0, buffer.limit(), path.getBytes(StandardCharsets.UTF_8));
     if (sent < 0) {
-      throw new IOException("nobody takes datagrams at " + path);
+      throw new IOException("cannot send a datagram to " + path);
     }
   }
 

@@ -51,7 +51,7 @@ final class Logging {
         context
             .getLogger("sentinel")
             .warn(
-                "syslog-enabled: {}; what goes to standard output a service manager can pass on",
+                "syslog-enabled: {}; alternatively, let a service manager forward standard output",
                 appender.isEmpty()
                     ? "has no effect without a native transport for this machine"
                     : "nothing listens at " + syslog + ", messages are lost until something does");

@@ -38,38 +38,38 @@ import picocli.CommandLine.ParseResult;
     mixinStandardHelpOptions = true,
     versionProvider = Version.class,
     description = {
-      "Keeps a Redis-protocol master available: several supervisors watch it, agree that it is"
-          + " down, promote a replica, and tell clients where the master is now.",
+      "Keeps a Redis master available: supervisors monitor it, agree that it is down,"
+          + " promote a replica and give clients the new address.",
       "",
       "'sentinel FILE ...' is short for 'sentinel run FILE ...'."
     },
     synopsisHeading = "%nUsage: ",
     descriptionHeading = "%n",
     optionListHeading = "%nOptions:%n",
-    commandListHeading = "%nCommands ('sentinel COMMAND --help' tells more):%n",
+    commandListHeading = "%nCommands (see 'sentinel COMMAND --help'):%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:failed; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
-      "5:a master is down, or would not be failed over (status, doctor, what-if)",
-      "6:something less urgent was found (status, doctor, switchover, failover)",
-      "7:the supervisor wants a password, or another one",
-      "70:the daemon ended itself: it found itself in an impossible state (see its log)",
-      "99:the daemon ended because SENTINEL SIMULATE-FAILURE ordered it"
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
+      "5:a master is down or could not be failed over (status, doctor, what-if)",
+      "6:a less urgent problem was found (status, doctor, switchover, failover)",
+      "7:authentication failed, or the user lacks a permission",
+      "70:the daemon stopped after an internal error; see its log",
+      "99:the daemon stopped because of SENTINEL SIMULATE-FAILURE"
     },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  sentinel demo                          see a failover happen, from nothing",
-      "  sentinel check-config sentinel.conf    what is wrong with a file, and where",
-      "  sentinel sentinel.conf                 run a supervisor with that file",
-      "  sentinel status -p 26379               is all well, and if not, what now?",
+      "  sentinel demo                          run a failover on this machine",
+      "  sentinel check-config sentinel.conf    validate a configuration file",
+      "  sentinel sentinel.conf                 run a supervisor",
+      "  sentinel status -p 26379               show problems and their remedies",
       "  sentinel switchover mymaster           change the master without losing a write",
-      "  sentinel master-addr mymaster          where is this master now?",
-      "  sentinel explain --master mymaster     what happened in its last failover, and why?",
-      "  sentinel what-if                       what would happen if a master died now?"
+      "  sentinel master-addr mymaster          print the master's address",
+      "  sentinel explain --master mymaster     explain the last failover",
+      "  sentinel what-if                       predict the result of a master failure"
     },
     subcommands = {
       RunCommand.class,

@@ -57,7 +57,7 @@ final class OrderlyEnd {
       }
     } catch (ReflectiveOperationException e) {
       LoggerFactory.getLogger("sentinel")
-          .debug("signals are left to the runtime: {}", e.toString());
+          .debug("cannot install signal handlers, using a shutdown hook: {}", e.toString());
     }
   }
 
@@ -72,7 +72,8 @@ final class OrderlyEnd {
       if (ended.getCount() == 0 || hasEndedOnRequest()) {
         Runtime.getRuntime().halt(status);
       }
-      LoggerFactory.getLogger("sentinel").warn("not everything ended in time");
+      LoggerFactory.getLogger("shutdown timed out; exiting anyway")
+          .warn("not everything ended in time");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process ends anyway.
     }

@@ -29,21 +29,21 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Replays what a supervisor recorded with 'run --record FOLDER': every event that it announced,"
-          + " with its time (UTC), and whether the replay did the same at every step.",
+      "Replays a recording made with 'run --record DIR'. Prints each published event"
+          + " with its time (UTC), and whether the replay matched the recording at every step.",
       "",
-      "A recording of another version is not replayed, but listed: its recorded events or, if it"
-          + " has none, its inputs.",
+      "A recording from another version is only listed: its events or, if it has none,"
+          + " its inputs.",
       "",
-      "Reads only. The supervisor may be running."
+      "The recording is not changed, and the supervisor may be running."
     },
     optionListHeading = "%nOptions:%n",
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:everything was read, and every replayed step had its recorded effects",
-      "1:a step had other effects, or something could not be read; it is named",
-      "2:wrong usage of the command line"
+      "0:the whole recording was read, and every replayed step matched",
+      "1:a step differed or a part could not be read; the output says which",
+      "2:invalid command line"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -59,13 +59,13 @@ final class ReplayCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "FOLDER", description = "The folder that was given to --record.")
+  @Parameters(paramLabel = "DIR", description = "The directory that was passed to --record.")
   private Path folder;
 
   @Option(
       names = "--from",
       paramLabel = "SEGMENT",
-      description = "Begin with this segment, named by its file or by its number.")
+      description = "Start at this segment, given by file name or number.")
   private Optional<String> from = Optional.empty();
 
   @Option(
@@ -75,7 +75,7 @@ final class ReplayCommand implements Callable<Integer> {
               + " every released version.")
   private boolean inputs;
 
-  @Option(names = "--json", description = "One JSON object a line; the last one is the summary.")
+  @Option(names = "--json", description = "Print one JSON object per line, the summary last.")
   private boolean json;
 
   @Override
@@ -143,11 +143,11 @@ final class ReplayCommand implements Callable<Integer> {
 
     private static String verdict(ReplayReport report) {
       if (report.difference().isPresent()) {
-        return "NOT the same as then";
+        return "the replay DIFFERS from the recording";
       } else if (!report.isFaithful()) {
         return "no step differed, but a part could not be read";
       } else if (report.listed() == 0) {
-        return "the same as then";
+        return "the replay matches the recording";
       }
       return report.listed() == report.segments()
           ? "listed, not replayed"

@@ -32,25 +32,25 @@ import picocli.CommandLine.Spec;
     description = {
       "Runs a supervisor with a sentinel.conf, as redis-sentinel does.",
       "",
-      "Words after FILE are directives that override its lines, in the form --name value ..."
-          + " A single '-' as the last word reads more lines from standard input.",
+      "Arguments after FILE override its directives, in the form --name value ... A"
+          + " final '-' reads more directives from standard input.",
       "",
-      "What a supervisor may not forget (where the master is, votes, peers, replicas) is written"
-          + " back into FILE. Both FILE and its folder must be writable, unless --state-dir names a"
-          + " folder for all of that.",
+      "The supervisor saves its state (master address, votes, peers, replicas) in FILE,"
+          + " so FILE and its directory must be writable. With --state-dir it saves the state"
+          + " there instead.",
       "",
-      "SIGTERM and SIGINT end it within a second. The log goes to standard output unless 'logfile'"
-          + " says otherwise."
+      "SIGTERM and SIGINT stop it within a second. It logs to standard output unless"
+          + " 'logfile' is set."
     },
     optionListHeading = "%nOptions:%n",
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:ended in good order",
-      "1:the configuration cannot be used, or an address cannot be listened on",
-      "2:wrong usage of the command line",
-      "70:found itself in an impossible state (see the log)",
-      "99:SENTINEL SIMULATE-FAILURE ordered a crash"
+      "0:clean shutdown",
+      "1:the configuration is invalid, or an address cannot be bound",
+      "2:invalid command line",
+      "70:internal error; see the log",
+      "99:crash requested with SENTINEL SIMULATE-FAILURE"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -78,16 +78,15 @@ final class RunCommand implements Callable<Integer> {
   @Option(
       names = STATE_DIR,
       paramLabel = "DIR",
-      description =
-          "Keep what must be remembered in this folder and never write FILE. May also follow FILE.")
+      description = "Save the state in this directory and never write FILE. May also follow FILE.")
   private Optional<Path> stateDirectory = Optional.empty();
 
   @Option(
       names = RECORD,
       paramLabel = "DIR",
       description = {
-        "Record everything that the engine is given in this folder, for 'sentinel replay'. No"
-            + " password gets into it. May also follow FILE."
+        "Record all engine inputs in this directory, for 'sentinel replay'. Passwords are"
+            + " not recorded. May also follow FILE."
       })
   private Optional<String> recordFolder = Optional.empty();
 
@@ -95,8 +94,8 @@ final class RunCommand implements Callable<Integer> {
       names = RECORD_MAX,
       paramLabel = "N",
       description =
-          "How large that folder may become; the oldest goes first. Default: 64. May also follow"
-              + " FILE.")
+          "Size limit of the recording; the oldest segments are deleted first. Default: 64."
+              + " May also follow FILE.")
   private Optional<String> recordMegabytes = Optional.empty();
 
   @Parameters(
@@ -161,7 +160,7 @@ final class RunCommand implements Callable<Integer> {
   private Optional<Recorder.Settings> recording() {
     if (recordFolder.isEmpty()) {
       if (recordMegabytes.isPresent()) {
-        throw wrongUsage(RECORD_MAX + " means nothing without " + RECORD + " DIR");
+        throw wrongUsage(RECORD_MAX + " requires " + RECORD + " DIR");
       }
       return Optional.empty();
     }

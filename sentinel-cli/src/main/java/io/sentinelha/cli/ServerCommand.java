@@ -25,17 +25,17 @@ import picocli.CommandLine.Parameters;
     name = "server",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs the bundled server: an in-memory server of the Redis protocol.",
+      "Runs the bundled data server, an in-memory server that speaks the Redis protocol.",
       "",
-      "FILE is a redis.conf; directives that this server does not have are refused. Words after it"
-          + " are directives that override its lines, in the form --name value ..."
+      "FILE is a redis.conf; unsupported directives are rejected. Arguments after FILE"
+          + " override its directives, in the form --name value ..."
     },
     parameterListHeading = "%n",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:ended in good order",
-      "1:the configuration cannot be used, or an address cannot be listened on",
-      "2:wrong usage of the command line"
+      "0:clean shutdown",
+      "1:the configuration is invalid, or an address cannot be bound",
+      "2:invalid command line"
     },
     footerHeading = "%nExamples:%n",
     footer = {"  sentinel server", "  sentinel server redis.conf --port 6380 --maxclients 100"})

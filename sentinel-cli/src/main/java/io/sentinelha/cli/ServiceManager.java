@@ -31,8 +31,8 @@ final class ServiceManager {
     }
     if (!wanted) {
       log.warn(
-          "{} is set, but systemd is told nothing: a unit of Type=notify needs the line"
-              + " \"supervised auto\" in the configuration, or it is stopped again",
+          "{} is set, but systemd notifications are off. Add \"supervised auto\" to the"
+              + " configuration, or systemd will stop a unit of Type=notify",
           VARIABLE);
       return new ServiceManager(Optional.empty());
     }
@@ -54,13 +54,13 @@ final class ServiceManager {
   private static void send(String to, String message) {
     Optional<Datagrams> datagrams = Datagrams.open();
     if (datagrams.isEmpty()) {
-      log.warn("Cannot tell systemd anything: no native transport on this machine");
+      log.warn("Cannot notify systemd: no native transport on this machine");
       return;
     }
     try (Datagrams open = datagrams.get()) {
       open.send(to, message);
     } catch (IOException e) {
-      log.warn("Cannot tell systemd anything: {}", e.toString());
+      log.warn("Cannot notify systemd: {}", e.toString());
     }
   }
 }

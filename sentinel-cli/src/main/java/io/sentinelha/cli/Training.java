@@ -60,7 +60,7 @@ final class Training {
               "sentinel monitor " + JvmGroup.NAME + " 127.0.0.1 " + group.master().port() + " 2"));
       try (ServerProcess trainee = start(Main.class, "s.conf")) {
         Await.until(
-            "the supervisor meets the others",
+            "the supervisor discovers its peers",
             PATIENCE_MILLIS,
             () -> !trainee.isAlive() || trainee.output().contains("+sentinel"));
         try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
@@ -84,12 +84,12 @@ final class Training {
           FOLLOWING_MILLIS,
           () -> RespClient.text(other.call("SENTINEL", "SWITCHOVER", JvmGroup.NAME)).equals("OK"));
       Await.until(
-          "the supervisor hears of it",
+          "the supervisor learns of the switchover",
           FOLLOWING_MILLIS,
           () -> trainee.output().contains("+config-update-from"));
     } catch (IllegalStateException e) {
       LoggerFactory.getLogger("sentinel")
-          .info("The archive is made without a step: {}", e.getMessage());
+          .info("Skipping a training step for the archive: {}", e.getMessage());
     }
   }
 

@@ -85,26 +85,26 @@ final class ExplainTest {
       assertThat(outcome.out().lines().limit(6))
           .containsExactly(
               "orders was failed over from 10.0.0.1:6379 to 10.0.0.2:6379, 1.250 s after its last"
-                  + " sign of life, as "
+                  + " valid reply, as "
                   + leads
                   + " saw it",
               "  when    2026-01-02T03:04:05Z (orders:7)",
               "  cause   no valid answer",
               "  leader  " + leads + ", with 2 of 3 votes (2 needed)",
               "  chosen  10.0.0.2:6379: offset 800",
-              "  lost    at least 70 bytes of the old master's stream of writes");
+              "  lost    at least 70 bytes of the old master's replication stream");
       assertThat(outcome.out())
-          .contains("      +1.001 s  " + leads + "  finds the master down: no valid answer")
+          .contains("      +1.001 s  " + leads + "  marks the master as down: no valid answer")
           .contains("  ~    +1.030 s  " + votes + "  votes for " + leads + ": epoch 7")
-          .contains("by another clock than " + leads)
+          .contains("timed by a different clock than " + leads)
           .contains("  " + votes + "  for " + leads + " (asked at +1.020 s, known at +1.040 s)")
           .contains("  10.0.1.3:26379  not asked: no connection to it")
           .contains("  10.0.0.3:6379  passed over  offset 700, 100 bytes less")
           .contains("  10.0.0.4:6379  EXCLUDED     priority 0")
           .contains("  detection          1.001 s")
-          .contains("  127.0.0.1:" + nobody + "  told nothing: ")
-          .doesNotContain("name one with")
-          .contains("writes that the old master took in beyond byte 870 are in no figure")
+          .contains("  127.0.0.1:" + nobody + "  gave no record: ")
+          .doesNotContain("check --host")
+          .contains("writes that the old master accepted beyond byte 870 are not counted")
           .doesNotContain("AAAA", "BBBB", "CCCC");
     }
   }
@@ -114,7 +114,7 @@ final class ExplainTest {
     try (FakeSupervisor leader = telling(String.format(LEADER, "1"), List.of());
         FakeSupervisor voter = telling(VOTER, List.of(leader.port()))) {
       assertThat(explain(voter).out())
-          .contains("REPLICAS, as 127.0.0.1:" + leader.port() + " judged them");
+          .contains("REPLICAS, as 127.0.0.1:" + leader.port() + " evaluated them");
     }
   }
 
@@ -148,7 +148,7 @@ final class ExplainTest {
     try (FakeSupervisor nobody = telling(null, List.of())) {
       Outcome outcome = explain(nobody);
       assertThat(outcome.status()).isEqualTo(1);
-      assertThat(outcome.err()).startsWith("no failover of orders is remembered");
+      assertThat(outcome.err()).startsWith("no failover of orders is on record");
       assertThat(explain(nobody, "--master", "nosuch").status()).isEqualTo(3);
     }
   }
@@ -177,12 +177,12 @@ final class ExplainTest {
     String compared = withLoss("{\"certainty\":\"exact\"," + offsets + "}");
     try (FakeSupervisor supervisor = telling(compared, List.of())) {
       assertThat(explain(supervisor).out())
-          .contains("  lost    nothing: the old master took no write that is missing");
+          .contains("  lost    nothing: the old master accepted no write that is missing");
     }
     String firstRelease = withLoss("{" + offsets + "}");
     try (FakeSupervisor supervisor = telling(firstRelease, List.of())) {
       assertThat(explain(supervisor).out())
-          .contains("  lost    not known: nothing tells what the old master took last")
+          .contains("  lost    not known: there is no final offset of the old master")
           .doesNotContain("nothing:");
     }
   }
@@ -197,9 +197,9 @@ final class ExplainTest {
         FakeSupervisor leader =
             telling(String.format(LEADER, voter.port()), List.of(voter.port()))) {
       assertThat(explain(leader).out())
-          .contains("  lost    exactly 55 bytes of the old master's stream of writes")
+          .contains("  lost    exactly 55 bytes of the old master's replication stream")
           .contains("acknowledged after 2026-01-02T03:04:01Z and before 2026-01-02T03:04:09Z")
-          .doesNotContain("in no figure");
+          .doesNotContain("not counted");
     }
   }
 
@@ -216,7 +216,7 @@ final class ExplainTest {
     try (FakeSupervisor supervisor = telling(restart, List.of())) {
       assertThat(explain(supervisor).out())
           .startsWith("orders was restarted at 10.0.0.1:6379 and was not failed over")
-          .contains("  lost    at least 870 bytes of the master's stream of writes")
+          .contains("  lost    at least 870 bytes of the master's replication stream")
           .contains("sees that the master was restarted")
           .doesNotContain("old master", "leader");
     }
@@ -226,7 +226,8 @@ final class ExplainTest {
   void noByteIsSpokenOfWhenNoneIsNamed() throws Exception {
     try (FakeSupervisor voter = telling(VOTER, List.of())) {
       assertThat(explain(voter).out())
-          .contains("LOSSES", "what the old master took in before its end is in no figure")
+          .contains(
+              "LOSSES", "writes that the old master accepted before it failed are not counted")
           .doesNotContain("byte");
     }
   }
@@ -241,7 +242,7 @@ final class ExplainTest {
                 "\"what\":\"former-is-back\",\"subject\":\"10.0.0.1:6379\"");
     try (FakeSupervisor leader = telling(ordered, List.of())) {
       assertThat(explain(leader).out())
-          .contains("hears from the former master 10.0.0.1:6379")
+          .contains("gets a reply from the former master 10.0.0.1:6379")
           .doesNotContain("again");
     }
   }
@@ -254,7 +255,8 @@ final class ExplainTest {
       String text = Outcome.of("explain", "--port", leader.port()).out();
 
       assertThat(text.lines()).hasSizeLessThanOrEqualTo(25);
-      assertThat(text).contains("finds the master down", "tells everybody", "--details");
+      assertThat(text)
+          .contains("marks the master as down", "announces the new configuration", "--details");
       assertThat(explain(leader).out().lines()).hasSizeGreaterThan(70);
     }
   }

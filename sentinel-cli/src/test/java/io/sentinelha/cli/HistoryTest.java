@@ -78,13 +78,13 @@ final class HistoryTest {
   void nothingRememberedIsSaidAndIsAnEmptyListForPrograms() throws Exception {
     Outcome outcome = history(List.of());
     assertThat(outcome.status()).isZero();
-    assertThat(outcome.out()).isEqualToIgnoringNewLines("nothing remembered");
+    assertThat(outcome.out()).isEqualToIgnoringNewLines("no failovers on record");
     assertThat(history(List.of(), "--json").out()).contains("\"items\" : [ ]");
   }
 
   @Test
   void theHelpSaysWhoseOutageItIs() {
     assertThat(Outcome.of("history", "--help").out().replaceAll("\\s+", " "))
-        .contains("outage-ms is what this supervisor saw");
+        .contains("OUTAGE-MS is what this supervisor saw");
   }
 }

@@ -69,7 +69,7 @@ final class QueryTest {
         .containsExactly(
             "orders at 127.0.0.1:6379 would NOT be failed over: 1 of 2 supervisors would agree,"
                 + " the quorum is 2",
-            "  found down after 5000 ms of silence, or 300 ms of refused connections",
+            "  marked as down after 5000 ms without a reply, or 300 ms of refused connections",
             "  agreement: 1 of 2, quorum 2",
             "  votes: 0 of 2, 2 needed",
             "  other supervisors:",
@@ -97,9 +97,9 @@ final class QueryTest {
   @Test
   void aNodeIsHandedOverBeforeItStops() {
     assertThat(ask("prestop", "--node", "localhost:6379").out())
-        .isEqualTo("orders has another master now.\n");
+        .isEqualTo("orders has a new master.\n");
     assertThat(ask("prestop", "--node", "127.0.0.1:6380").out())
-        .isEqualTo("127.0.0.1:6380 leads nothing.\n");
+        .isEqualTo("127.0.0.1:6380 is not a master; nothing to do.\n");
     assertThat(ask("prestop", "--node", "127.0.0.1").status()).isEqualTo(2);
     assertThat(ask("prestop", "--node", "nobody.invalid:6379").status()).isEqualTo(1);
     Outcome late = ask("prestop", "--node", "127.0.0.1:6379", "--timeout", "1");
@@ -128,7 +128,7 @@ final class QueryTest {
     assertThat(ask("switchover", "orders", "--yes", "--json").status()).isZero();
     Outcome hanging = ask("switchover", FakeSupervisor.HANGING, "--yes", "--json");
     assertThat(hanging.status()).isEqualTo(6);
-    assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it follows");
+    assertThat(hanging.err()).contains("127.0.0.1:6379 has not confirmed that it replicates");
   }
 
   @Test
@@ -198,7 +198,7 @@ final class QueryTest {
 
   @Test
   void thePortIsTheUsualOneUnlessAnotherIsNamed() {
-    assertThat(Outcome.of("masters", "--help").out()).contains("Its port (26379).");
+    assertThat(Outcome.of("masters", "--help").out()).contains("(default: 26379).");
   }
 
   @Test

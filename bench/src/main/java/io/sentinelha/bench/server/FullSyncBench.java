@@ -19,11 +19,10 @@ import picocli.CommandLine.Option;
     name = "full-sync",
     mixinStandardHelpOptions = true,
     description = {
-      "Fills the bundled server and redis-server, and lets a fresh replica of the same kind follow"
-          + " each by turns, while somebody writes at a steady rate. Compares the time until the"
-          + " replica is up to date, the times that writes take without and during it, and the"
-          + " growth of the master's memory (of its process alone, not of a forked child). Then"
-          + " several replicas come at once, and the snapshots that they cost are counted."
+      "Fills the bundled server and redis-server, then attaches a fresh replica to each"
+          + " in turn while a client writes at a steady rate. Compares sync time, write"
+          + " latency before and during the sync, and the master's memory growth (excluding a"
+          + " forked child). Then attaches several replicas at once and counts the snapshots."
     })
 public final class FullSyncBench implements Callable<Integer> {
 
@@ -44,12 +43,12 @@ public final class FullSyncBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description =
-          "Of each server on a machine whose host leaves it alone (default ${DEFAULT-VALUE}).")
+          "Rounds per server, not counting those with CPU steal (default ${DEFAULT-VALUE}).")
   private int rounds = 3;
 
   @Option(
       names = "--crowd",
-      description = "Replicas that come at once; 0 leaves it out (default ${DEFAULT-VALUE}).")
+      description = "Replicas to attach at once; 0 skips this (default ${DEFAULT-VALUE}).")
   private int crowd = 5;
 
   @Option(

@@ -27,22 +27,24 @@ public final class MemoryBench implements Callable<Integer> {
   private record Result(
       double bytesPerValue, double mostMib, double rate, double p99, double longest) {}
 
-  @Option(names = "--values", description = "How many.")
+  @Option(names = "--values", description = "Number of values.")
   private int values = 3_000_000;
 
-  @Option(names = "--bytes", description = "Of a value at first; later 0.63 to 1.4 times as many.")
+  @Option(
+      names = "--bytes",
+      description = "Initial value size; overwrites use 0.63 to 1.4 times that.")
   private int bytes = 300;
 
   @Option(names = "--shape", description = "One of ${COMPLETION-CANDIDATES}.")
   private ChangingWrites.Shape shape = ChangingWrites.Shape.STRINGS;
 
-  @Option(names = "--seconds", description = "Of overwriting, for each server.")
+  @Option(names = "--seconds", description = "Duration of overwriting, per server.")
   private int seconds = 120;
 
   @Option(names = "--ours", description = "The bundled server's command line.")
   private String program = "bin/sentinel server";
 
-  @Option(names = "--only-ours", description = "Leaves redis-server out.")
+  @Option(names = "--only-ours", description = "Skip redis-server.")
   private boolean onlyOurs;
 
   @Override

@@ -18,10 +18,10 @@ import picocli.CommandLine.Option;
     name = "replication",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs redis-benchmark's SET against a master with replicas of its own kind, the bundled server"
-          + " and redis-server by turns, and prints the medians of requests per second and their"
-          + " ratio; how late a replica shows what its master has acknowledged meanwhile; and what"
-          + " is left of the bundled server's throughput with sync-replicas 1, and of its GET throughput with sync-reads yes."
+      "Runs redis-benchmark's SET against a master with replicas, alternating between"
+          + " the bundled server and redis-server. Prints median throughput and replication"
+          + " lag, then the bundled server's SET throughput with sync-replicas 1 and its GET"
+          + " throughput with sync-reads yes."
     })
 public final class ReplicationBench implements Callable<Integer> {
 
@@ -31,7 +31,7 @@ public final class ReplicationBench implements Callable<Integer> {
   @Option(names = "--rounds", description = "Rounds of each server (default ${DEFAULT-VALUE}).")
   private int rounds = 5;
 
-  @Option(names = "--replicas", description = "Of each master (default ${DEFAULT-VALUE}).")
+  @Option(names = "--replicas", description = "Replicas per master (default ${DEFAULT-VALUE}).")
   private int replicas = 2;
 
   @Option(names = "--pipeline", description = "Requests in flight per client (${DEFAULT-VALUE}).")

@@ -22,9 +22,9 @@ import picocli.CommandLine.Option;
     name = "save",
     mixinStandardHelpOptions = true,
     description = {
-      "Fills the bundled server and redis-server, writes at a steady rate, and compares the times"
-          + " that writes take without and during a BGSAVE. The dump must load in redis-server and"
-          + " have the digest that the data had at the instant of the command."
+      "Fills the bundled server and redis-server, writes at a steady rate, and compares"
+          + " write latency before and during a BGSAVE. Verifies that redis-server loads the"
+          + " dump, and that its digest matches the data at the time of the command."
     })
 public final class SaveBench implements Callable<Integer> {
 
@@ -42,7 +42,7 @@ public final class SaveBench implements Callable<Integer> {
   @Option(
       names = "--rounds",
       description =
-          "Saves of each server on a machine whose host leaves it alone (default ${DEFAULT-VALUE}).")
+          "Saves per server, not counting those with CPU steal (default ${DEFAULT-VALUE}).")
   private int rounds = 3;
 
   @Option(

@@ -21,9 +21,9 @@ import picocli.CommandLine.Option;
     name = "server",
     mixinStandardHelpOptions = true,
     description = {
-      "Measures the bundled server side by side with redis-server, with redis-benchmark as the"
-          + " client: rounds alternate between both, medians and their ratios are printed. Then"
-          + " memory per key: the growth of the whole process."
+      "Compares the bundled server with redis-server using redis-benchmark. Rounds"
+          + " alternate between the two, and medians and ratios are printed. Then measures"
+          + " memory per key, as the growth of the whole process."
     })
 public final class ServerBench implements Callable<Integer> {
 
@@ -38,7 +38,7 @@ public final class ServerBench implements Callable<Integer> {
   @Option(
       names = "--tests",
       split = ",",
-      description = "Of redis-benchmark (default ${DEFAULT-VALUE}).")
+      description = "redis-benchmark tests (default ${DEFAULT-VALUE}).")
   private List<String> tests = List.of("set", "get", "incr", "lpush", "hset", "zadd", "mset");
 
   @Option(names = "--pipelines", split = ",", description = "Requests in flight per client.")
@@ -57,10 +57,10 @@ public final class ServerBench implements Callable<Integer> {
 
   @Option(
       names = "--keys",
-      description = "Keys for memory; 0 leaves it out (default ${DEFAULT-VALUE}).")
+      description = "Keys for the memory test; 0 skips it (default ${DEFAULT-VALUE}).")
   private int memoryKeys = 2_000_000;
 
-  @Option(names = "--root", description = "Where the product is (default: the current folder).")
+  @Option(names = "--root", description = "Installation directory (default: the current one).")
   private Path root = Path.of("");
 
   private final PrintStream out = System.out;

@@ -22,14 +22,14 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     showDefaultValues = true,
     description =
-        "Starts the bundled server and redis-server by turns with an aclfile, each of whose users has"
-            + " a password and keys of its own. Compares the time until the first answer, and the"
-            + " resident memory then.")
+        "Starts the bundled server and redis-server in turn with an aclfile in which each"
+            + " user has its own password and key pattern. Compares the time to the first reply,"
+            + " and resident memory.")
 public final class UsersBench implements Callable<Integer> {
 
   private record Start(double millis, double mib) {}
 
-  @Option(names = "--users", description = "How many.")
+  @Option(names = "--users", description = "Number of users.")
   private int users = 100_000;
 
   @Option(names = "--rounds", converter = Positive.class, description = "Starts of each server.")

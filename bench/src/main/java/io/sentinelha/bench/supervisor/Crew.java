@@ -47,7 +47,7 @@ final class Crew implements AutoCloseable {
   /** Waits until every writer writes to the given server. */
   void awaitAt(int port) {
     Await.until(
-        "everybody writes at " + port,
+        "all clients write to " + port,
         LONGEST_MILLIS,
         () -> writers.stream().allMatch(w -> w.latest().filter(a -> a.port() == port).isPresent()));
   }

@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
     name = "failover",
     mixinStandardHelpOptions = true,
     description = {
-      "Starts groups of one primary, two replicas and three supervisors, one group per"
-          + " contender, and lets the primaries fail in turn, round by round. Times are in"
-          + " milliseconds from the fault. Prints one JSON line per round and a summary."
+      "Starts one group per contender (a master, two replicas, three supervisors) and"
+          + " fails their masters in turn. Times are milliseconds since the fault. Prints one"
+          + " JSON line per round and a summary."
     })
 public final class FailoverBench implements Callable<Integer> {
 

@@ -29,8 +29,7 @@ public final class FootprintBench implements Callable<Integer> {
 
   @Option(
       names = "--launcher",
-      description =
-          "The program; name that of an unpacked release to measure it (${DEFAULT-VALUE}).")
+      description = "Launcher to measure, such as that of an unpacked release (${DEFAULT-VALUE}).")
   private Path launcher = Path.of("bin", "sentinel");
 
   @Option(

@@ -19,7 +19,7 @@ final class FormerPrimary {
   static boolean isTakenBack(int former, int primary) throws IOException {
     try {
       Await.until(
-          "the former primary follows",
+          "the old master is a replica",
           LONGEST_MILLIS,
           () -> ProcessGroup.isLinked(former, primary));
       return true;
@@ -28,7 +28,9 @@ final class FormerPrimary {
         client.call("REPLICAOF", "127.0.0.1", Integer.toString(primary));
       }
       Await.until(
-          "it follows when told to", LONGEST_MILLIS, () -> ProcessGroup.isLinked(former, primary));
+          "it replicates after REPLICAOF",
+          LONGEST_MILLIS,
+          () -> ProcessGroup.isLinked(former, primary));
       return false;
     }
   }

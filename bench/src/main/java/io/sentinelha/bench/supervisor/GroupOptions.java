@@ -50,7 +50,7 @@ final class GroupOptions {
   @Option(
       names = "--rounds",
       converter = Positive.class,
-      description = "Per contender (${DEFAULT-VALUE}).")
+      description = "Rounds per contender (${DEFAULT-VALUE}).")
   private int rounds = 10;
 
   @Option(names = "--down-after", description = "Milliseconds (${DEFAULT-VALUE}).")
@@ -68,7 +68,7 @@ final class GroupOptions {
 
   @Option(
       names = "--mixed",
-      description = "One supervisor of ours among two redis-sentinels, instead of three.")
+      description = "Run one Sentinel HA supervisor with two redis-sentinels.")
   private boolean mixed;
 
   @Option(names = "--ours", description = "Command line of our supervisor (${DEFAULT-VALUE}).")
@@ -79,8 +79,8 @@ final class GroupOptions {
       defaultValue = "redis-server",
       converter = DataNodes.class,
       description =
-          "What the data nodes of all groups are: redis-server (or redis), bundled (or ours), or"
-              + " mixed, by turns (${DEFAULT-VALUE}).")
+          "Data nodes of all groups: redis-server (or redis), bundled (or ours), or mixed"
+              + " (${DEFAULT-VALUE}).")
   private Contenders.Servers servers;
 
   @Option(

@@ -32,11 +32,11 @@ import picocli.CommandLine.Spec;
     name = "partition",
     mixinStandardHelpOptions = true,
     description = {
-      "Cuts the primary of a group off for a while, together with clients that write to it as fast"
-          + " as they are answered; others write to whichever primary the supervisors on the other"
-          + " side name. When the group is whole again, looks for every acknowledged write. Prints"
-          + " one JSON line per round and a summary per level.",
-      "Needs root and the ip program: each host is a network namespace, taken away at the end."
+      "Partitions a master together with clients that write to it at full speed. Other"
+          + " clients write to the master that the majority side reports. After the partition"
+          + " heals, verifies every acknowledged write. Prints one JSON line per round and a"
+          + " summary per level.",
+      "Needs root and the ip program: each host is a temporary network namespace."
     })
 public final class PartitionBench implements Callable<Integer> {
 
@@ -76,7 +76,7 @@ public final class PartitionBench implements Callable<Integer> {
   @Option(
       names = "--seconds",
       converter = Positive.class,
-      description = "How long the cut lasts (${DEFAULT-VALUE}).")
+      description = "Duration of the partition (${DEFAULT-VALUE}).")
   private int seconds = 30;
 
   @Option(
@@ -92,7 +92,7 @@ public final class PartitionBench implements Callable<Integer> {
       names = "--level",
       split = ",",
       defaultValue = "none,guarded,lossless",
-      description = "Of our supervisors: none, guarded, lossless, or several (${DEFAULT-VALUE}).")
+      description = "write-safety: none, guarded, lossless, or several (${DEFAULT-VALUE}).")
   private Set<Level> levels;
 
   @Option(
@@ -110,8 +110,8 @@ public final class PartitionBench implements Callable<Integer> {
       defaultValue = "bundled",
       converter = GroupOptions.DataNodes.class,
       description =
-          "What the data nodes are: bundled (or ours), redis-server (or redis), or mixed, by turns;"
-              + " lossless needs bundled ones (${DEFAULT-VALUE}).")
+          "Data nodes: bundled (or ours), redis-server (or redis), or mixed; lossless needs"
+              + " bundled (${DEFAULT-VALUE}).")
   private Contenders.Servers servers;
 
   @Option(
@@ -154,8 +154,7 @@ public final class PartitionBench implements Callable<Integer> {
     if (contenders.contains(Contender.OURS)
         && levels.contains(Level.LOSSLESS)
         && servers != Contenders.Servers.OURS) {
-      throw new ParameterException(
-          spec.commandLine(), "--level lossless needs --servers bundled: no other holds replies");
+      throw new ParameterException(spec.commandLine(), "--level lossless needs --servers bundled");
     }
     Path folder = RunFolders.create("partition-bench");
     boolean lost = false;

@@ -41,8 +41,8 @@ final class PlannedFailover {
       names = "--command",
       defaultValue = "FAILOVER",
       description =
-          "What our supervisors are told: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})."
-              + " redis-sentinel has FAILOVER alone.")
+          "Command for Sentinel HA: ${COMPLETION-CANDIDATES} (${DEFAULT-VALUE})."
+              + " redis-sentinel always gets FAILOVER.")
   private Order order;
 
   PlannedFailover() {}
@@ -70,7 +70,7 @@ final class PlannedFailover {
       }
       try {
         Await.until(
-            "another primary than " + former,
+            "a master other than " + former,
             LONGEST_MILLIS,
             () -> ProcessGroup.primaryAt(supervisor).filter(port -> port != former).isPresent());
       } catch (IllegalStateException e) {

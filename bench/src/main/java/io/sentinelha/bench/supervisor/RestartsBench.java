@@ -24,10 +24,10 @@ import picocli.CommandLine.Spec;
     name = "restarts",
     mixinStandardHelpOptions = true,
     description = {
-      "Restarts the data nodes of a group one after the other while clients write at a steady rate:"
-          + " the replicas first, then, after a planned failover, the former primary. Counts the"
-          + " acknowledged writes that are missing at the end, and takes the longest time without an"
-          + " answer during each step. Prints one JSON line per round and a summary."
+      "Restarts the data nodes one at a time while clients write at a steady rate:"
+          + " first the replicas, then, after a planned failover, the old master. Counts lost"
+          + " writes and measures the longest pause in each step. Prints one JSON line per"
+          + " round and a summary."
     })
 public final class RestartsBench implements Callable<Integer> {
 
@@ -55,8 +55,7 @@ public final class RestartsBench implements Callable<Integer> {
   @Option(
       names = "--signal-only",
       description =
-          "Ends the primary by SIGTERM without an order to the supervisors: the bundled server hands"
-              + " over by itself.")
+          "Stop the master with SIGTERM only; the bundled server then requests a switchover itself.")
   private boolean signalOnly;
 
   RestartsBench() {}

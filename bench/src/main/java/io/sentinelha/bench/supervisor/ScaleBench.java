@@ -31,9 +31,9 @@ import picocli.CommandLine.Spec;
     name = "scale",
     mixinStandardHelpOptions = true,
     description = {
-      "Lets one supervisor of each contender in turn watch many idle primaries, and takes its"
-          + " processor time, memory and the traffic it makes over a window of steady state. Anything"
-          + " found down meanwhile is a false alarm, and makes the exit status 1."
+      "Lets one supervisor of each contender monitor many idle masters, and measures"
+          + " its CPU, memory and request rate in steady state. Any down or tilt event is a"
+          + " false alarm, and makes the exit status 1."
     })
 public final class ScaleBench implements Callable<Integer> {
 
@@ -42,13 +42,13 @@ public final class ScaleBench implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(names = "--primaries", defaultValue = "300", description = "How many (${DEFAULT-VALUE}).")
+  @Option(names = "--primaries", defaultValue = "300", description = "Masters (${DEFAULT-VALUE}).")
   private int primaries;
 
   @Option(
       names = "--seconds",
       defaultValue = "60",
-      description = "Of steady state (${DEFAULT-VALUE}).")
+      description = "Duration of the measurement (${DEFAULT-VALUE}).")
   private int seconds;
 
   @Option(
@@ -62,8 +62,8 @@ public final class ScaleBench implements Callable<Integer> {
       split = ",",
       defaultValue = "ours,redis",
       description =
-          "ours, redis, recorded (ours with its flight recorder on), or several of them, also one"
-              + " more than once (${DEFAULT-VALUE}).")
+          "ours, redis, recorded (ours with the flight recorder), or a list, which may"
+              + " repeat entries (${DEFAULT-VALUE}).")
   private List<String> contenders;
 
   @Option(
@@ -114,7 +114,7 @@ public final class ScaleBench implements Callable<Integer> {
     long start = System.nanoTime();
     try (ServerProcess supervisor =
         ServerProcess.start(Contenders.command(contender, ours, conf), folder, contender, port)) {
-      Await.until("all primaries are up", READY_MILLIS, () -> areUp(port));
+      Await.until("all masters are up", READY_MILLIS, () -> areUp(port));
       long ready = (System.nanoTime() - start) / 1_000_000;
       // Skip the warm-up: JIT compilation and the first INFO replies.
       int early = alarms(port, 15_000);

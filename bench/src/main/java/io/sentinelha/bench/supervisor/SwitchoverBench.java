@@ -22,10 +22,9 @@ import picocli.CommandLine.Spec;
     name = "switchover",
     mixinStandardHelpOptions = true,
     description = {
-      "Orders planned failovers of groups of one primary, two replicas and three supervisors, one"
-          + " group per contender, while several clients write as fast as they are answered. Counts"
-          + " the acknowledged writes that the new primary does not have, and takes the longest time"
-          + " in which no client was answered. Prints one JSON line per round and a summary."
+      "Runs planned failovers in one group per contender (a master, two replicas, three"
+          + " supervisors) while clients write at full speed. Counts lost writes and measures"
+          + " the longest pause. Prints one JSON line per round and a summary."
     })
 public final class SwitchoverBench implements Callable<Integer> {
 
@@ -48,7 +47,7 @@ public final class SwitchoverBench implements Callable<Integer> {
       names = "--writes",
       converter = Positive.class,
       description =
-          "Acknowledged writes of a round at least, half of them before the order and half after"
+          "Minimum acknowledged writes per round, half before the command and half after"
               + " the last client has moved (${DEFAULT-VALUE}).")
   private int writes = 50_000;
 

@@ -41,7 +41,7 @@ final class Invariants {
   /** A replay decides the same, and through all its lives a supervisor votes once in an epoch. */
   void checkRecording(ContainerNode supervisor, Path recording) throws IOException {
     String replay = Programs.run(recording, Product.launcher(), "replay", recording.toString());
-    assertThat(replay).contains("\nthe same as then");
+    assertThat(replay).contains("\nthe replay matches the recording");
     VOTE.matcher(replay)
         .results()
         .forEach(

@@ -27,7 +27,7 @@ final class StatusPageTest {
       ProcessGroup group = http.group();
       browser.open(http.ports().get(0));
       browser.awaitText(
-          "main", "mymaster is healthy", "lag ", "would be failed over", "None is remembered");
+          "main", "mymaster is healthy", "lag ", "would be failed over", "None on record");
 
       ServerProcess former = group.killMaster();
       ServerProcess next = group.awaitFailover(former);
@@ -67,7 +67,7 @@ final class StatusPageTest {
       throws Exception {
     supervisor.send("SENTINEL", "MONITOR", MARKUP, "127.0.0.1", "" + port, "1");
     assertThat(RespClient.text(supervisor.receive(HttpGroup.PATIENCE_MILLIS))).isEqualTo("OK");
-    browser.awaitText("details", MARKUP, "None is remembered");
+    browser.awaitText("details", MARKUP, "None on record");
     browser.awaitText("#events", MARKUP);
     assertThat(browser.evaluate("document.images.length")).isEqualTo("0");
   }

@@ -51,11 +51,15 @@ final class NightShiftTest {
               "events",
               0)) {
         await().atMost(PATIENCE).until(() -> events.output().contains("waiting for events"));
-        expect("set --all mymaster quorum 2", 1, "not every supervisor has the change");
+        expect("set --all mymaster quorum 2", 1, "not every supervisor applied the change");
         await().atMost(PATIENCE).until(() -> events.output().contains("+switch-master"));
       }
       expect(
-          "explain --details", 0, "was failed over", "has a setting changed", "the master's data");
+          "explain --details",
+          0,
+          "was failed over",
+          "applies a changed setting",
+          "the master's data");
       expect("failover mymaster --yes", 0, " now.");
       expect("reset nosuch", 3, "no such master");
       expect("reset mymaster", 0, ": 1");
@@ -96,7 +100,7 @@ final class NightShiftTest {
 
       Cli.Outcome order = run("failover mymaster --yes");
 
-      assertThat(order.toString()).contains("cannot be told to follow", "has not confirmed");
+      assertThat(order.toString()).contains("cannot be made a replica", "has not confirmed");
       assertThat(order.status()).isEqualTo(6);
       expect("status", 6, "a former master would still take writes");
     }

@@ -82,7 +82,7 @@ final class RecordedFailoverTest {
   private Cli.Outcome replay(int supervisor) throws IOException, InterruptedException {
     Cli.Outcome outcome = Cli.run(folder, "replay", recording(supervisor).toString());
     assertThat(outcome.status()).as("%s %s", outcome.out(), outcome.err()).isZero();
-    assertThat(outcome.out()).endsWith("the same as then");
+    assertThat(outcome.out()).endsWith("the replay matches the recording");
     return outcome;
   }
 

@@ -14,12 +14,12 @@ import picocli.CommandLine.Spec;
 @Command(
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:failed or refused; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     },
     footerHeading = "%nExamples:%n")
 public abstract class ClientCommand implements Callable<Integer> {

@@ -15,7 +15,7 @@ public final class Json {
     try {
       return MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new Refusal(Refusal.FAILED, sender + " answered with something that is no JSON");
+      throw new Refusal(Refusal.FAILED, sender + " replied with invalid JSON");
     }
   }
 }

@@ -89,7 +89,8 @@ public final class Session implements AutoCloseable {
     if (text.startsWith("ERR unknown subcommand") || text.startsWith("ERR Unknown sentinel")) {
       return new Refusal(
           Refusal.FAILED,
-          target.address() + " lacks this command: it is not one of this product, or an older one");
+          target.address()
+              + " does not support this command: it is a Redis Sentinel or an older version");
     }
     if (text.startsWith("ERR unknown command")) {
       return new Refusal(
@@ -100,7 +101,7 @@ public final class Session implements AutoCloseable {
           new Refusal(
               Refusal.NOT_LET_IN,
               target.address()
-                  + " does not let us in: "
+                  + " denied access: "
                   + text
                   + " (set REDISCLI_AUTH, and --user if needed)");
       case "DENIED" -> target.unreachable(new IOException(text));

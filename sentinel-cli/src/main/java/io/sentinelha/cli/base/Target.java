@@ -33,7 +33,7 @@ public final class Target {
   @Option(
       names = {"-h", "--host"},
       paramLabel = "HOST",
-      description = "Address of the supervisor to ask (${DEFAULT-VALUE}).")
+      description = "Host of the supervisor (default: ${DEFAULT-VALUE}).")
   private String host = "127.0.0.1";
 
   private int port = 26379;
@@ -42,29 +42,29 @@ public final class Target {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec command;
 
-  @Option(names = "--user", paramLabel = "USER", description = "User to log in as (default).")
+  @Option(names = "--user", paramLabel = "USER", description = "ACL user (default: default).")
   private Optional<String> user = Optional.empty();
 
   @Option(
       names = {"--pass", "--password"},
       paramLabel = "PASSWORD",
       description =
-          "Password. Others can see it in the list of processes: the environment variable"
-              + " REDISCLI_AUTH is safer.")
+          "Password. It is visible in the process list, so prefer the environment variable"
+              + " REDISCLI_AUTH.")
   private Optional<String> password = Optional.empty();
 
   @Mixin private TlsOptions tls = new TlsOptions();
 
   @Option(
       names = "--json",
-      description = "Print JSON with all fields that the supervisor tells, not only the columns.")
+      description = "Print JSON, including fields that the text output omits.")
   private boolean json;
 
   @Option(
       names = {"-p", "--port"},
       paramLabel = "PORT",
       defaultValue = "26379",
-      description = "Its port (${DEFAULT-VALUE}).")
+      description = "Port of the supervisor (default: ${DEFAULT-VALUE}).")
   void setPort(int number) {
     if (number < 1 || number > 65_535) {
       String text = "--port must be a port between 1 and 65535: got " + number;
@@ -153,8 +153,8 @@ public final class Target {
     String why = isUnknown ? "unknown host" : TextRule.visible(String.valueOf(e.getMessage()));
     String advice =
         isUnknown || e instanceof ConnectException
-            ? "; name one with --host and --port"
-            : "; check --host and --port, and whether it wants --tls or --cert";
+            ? "; check --host and --port"
+            : "; check --host and --port, and whether it requires --tls or --cert";
     return new Refusal(
         Refusal.UNREACHABLE,
         "no supervisor at " + address() + " (" + why + ")" + (isNamed ? advice : ""));

@@ -18,16 +18,16 @@ final class TlsOptions {
   @Option(names = "--tls", description = "Encrypt the connection; needs --cacert.")
   private boolean isWanted;
 
-  @Option(
-      names = "--cacert",
-      paramLabel = "FILE",
-      description = "Certificate of the authority to trust.")
+  @Option(names = "--cacert", paramLabel = "FILE", description = "CA certificate to trust.")
   private String authority = "";
 
   @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate.")
   private String certificate = "";
 
-  @Option(names = "--key", paramLabel = "FILE", description = "Its private key.")
+  @Option(
+      names = "--key",
+      paramLabel = "FILE",
+      description = "Private key of the client certificate.")
   private String key = "";
 
   Socket around(Socket plain, String host) throws IOException {
@@ -48,7 +48,8 @@ final class TlsOptions {
   private SSLSocketFactory factory() throws IOException {
     if (authority.isEmpty() || certificate.isEmpty() != key.isEmpty()) {
       throw new Refusal(
-          Refusal.WRONG_USAGE, "--tls needs --cacert FILE, and --cert goes with --key");
+          Refusal.WRONG_USAGE,
+          "--tls needs --cacert FILE, and --cert and --key must be given together");
     }
     try {
       SslContextBuilder builder = SslContextBuilder.forClient();

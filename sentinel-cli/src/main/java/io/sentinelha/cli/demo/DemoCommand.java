@@ -25,19 +25,19 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Shows one failover on this machine, from nothing, with figures.",
+      "Runs a failover on this machine and prints its timeline.",
       "",
-      "Starts a master, two replicas and three supervisors as processes of their own, on free"
-          + " loopback ports and in a temporary folder; writes to the master all the time; kills it"
-          + " with SIGKILL; prints what happened when, in milliseconds since the kill; ends"
-          + " everything. Takes about ten seconds. The data nodes are the bundled server, unless you"
-          + " name another."
+      "Starts a master, two replicas and three supervisors as separate processes, on"
+          + " free loopback ports and in a temporary directory. Kills the master with SIGKILL"
+          + " while a client writes, prints each step in milliseconds since the kill, and"
+          + " cleans up. Takes about ten seconds. The data nodes run the bundled server unless"
+          + " you choose another."
     },
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
       "0:a replica took over and no acknowledged write is missing",
-      "1:something did not work",
-      "2:wrong usage of the command line"
+      "1:the demo failed",
+      "2:invalid command line"
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -57,7 +57,8 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "MS",
       defaultValue = "1000",
       description =
-          "Milliseconds of silence after which the master counts as down (${DEFAULT-VALUE}).")
+          "Mark the master as down after this many milliseconds without a reply (default:"
+              + " ${DEFAULT-VALUE}).")
   private int downAfter;
 
   @Option(
@@ -65,8 +66,8 @@ public final class DemoCommand implements Callable<Integer> {
       paramLabel = "MS",
       defaultValue = "300",
       description =
-          "Milliseconds of refused connections after which it counts as down; 0 for no such rule"
-              + " (${DEFAULT-VALUE}).")
+          "Mark it as down after this many milliseconds of refused connections; 0 disables"
+              + " this (default: ${DEFAULT-VALUE}).")
   private int refusedDownAfter;
 
   @ArgGroup private final Choice choice = new Choice();
@@ -78,14 +79,14 @@ public final class DemoCommand implements Callable<Integer> {
         names = "--servers",
         paramLabel = "KIND",
         description =
-            "What the data nodes are: ours, the bundled server, or redis, an installed redis-server"
-                + " (${DEFAULT-VALUE}).")
+            "Data server: 'ours' for the bundled one, or 'redis' for an installed"
+                + " redis-server (default: ${DEFAULT-VALUE}).")
     private DemoServer.Kind kind = DemoServer.Kind.OURS;
 
     @Option(
         names = "--server",
         paramLabel = "PROGRAM",
-        description = "Or their program, by name or path.")
+        description = "Data server program, by name or path, instead of --servers.")
     private String program = "";
 
     DemoServer server() {
@@ -167,11 +168,11 @@ public final class DemoCommand implements Callable<Integer> {
       group.awaitSwitch(AGREEMENT_MILLIS);
       List<Moment> moments = timeline.after(killed);
       print(out, "SIGKILL of the master on port " + old, 0);
-      tell(out, moments, killed, "+sdown master", "detected: one supervisor finds it down");
-      tell(out, moments, killed, "+odown", "agreed: enough supervisors do");
-      tell(out, moments, killed, "+elected-leader", "elected: one of them leads the failover");
+      tell(out, moments, killed, "+sdown master", "detected: one supervisor marks it as down");
+      tell(out, moments, killed, "+odown", "agreed: the quorum marks it as down");
+      tell(out, moments, killed, "+elected-leader", "elected: one supervisor leads the failover");
       tell(out, moments, killed, "+promoted-slave", "promoted: a replica is the master");
-      tell(out, moments, killed, "+switch-master", "clients are told");
+      tell(out, moments, killed, "+switch-master", "clients are notified");
       print(out, "first write acknowledged by port " + first.port(), first.nanos() - killed);
       long lost = writer.missingOn(first.port());
       out.printf(

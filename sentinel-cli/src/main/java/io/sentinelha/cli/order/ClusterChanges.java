@@ -30,32 +30,35 @@ final class ClusterChanges {
   @Command(
       name = "join",
       description = {
-        "Makes the supervisor that is asked a member of the cluster in which NODE is.",
+        "Adds the contacted supervisor to the cluster that NODE belongs to.",
         "",
-        "It forgets the masters that it watches and watches those of the cluster. If it cannot join,"
-            + " everything stays as it was. It leaves the cluster that it is in first."
+        "The supervisor leaves its current cluster, forgets its masters and monitors"
+            + " those of the new cluster. If the join fails, nothing changes."
       },
       exitCodeList = {
-        "0:done",
+        "0:success",
         "1:refused or failed; the reason is on standard error",
-        "2:wrong usage of the command line",
-        "4:no supervisor answers at that address",
-        "7:the supervisor wants a password, or another one"
+        "2:invalid command line",
+        "4:the supervisor cannot be reached",
+        "7:authentication failed, or the user lacks a permission"
       })
   static final class Join extends ClientCommand {
 
     @Parameters(
         paramLabel = "NODE",
-        description = "Name@Host of a member; without @ on the host of the one that is asked.")
+        description =
+            "NAME@HOST of a member. HOST defaults to the host of the contacted supervisor.")
     private String node = "";
 
     @Option(
         names = "--force",
         description =
-            "Go even if the old cluster cannot agree to it; it goes on counting this one.")
+            "Leave the old cluster even if it cannot agree; it then keeps counting this supervisor.")
     private boolean force;
 
-    @Option(names = "--yes", description = "Do not ask before masters are forgotten.")
+    @Option(
+        names = "--yes",
+        description = "Do not ask for confirmation before masters are forgotten.")
     private boolean yes;
 
     @Override
@@ -65,7 +68,7 @@ final class ClusterChanges {
       if (!yes && !masters.isEmpty() && !agrees(masters)) {
         throw new Refusal(
             Refusal.FAILED,
-            "nothing was done: " + masters + " would be forgotten there; --yes agrees to that");
+            "nothing was done: " + masters + " would be forgotten; add --yes to confirm");
       }
       return ClusterCommand.order(target, out, "Joined.", words("JOIN", node, force));
     }
@@ -86,49 +89,49 @@ final class ClusterChanges {
   @Command(
       name = "leave",
       description = {
-        "Takes the supervisor that is asked out of its cluster.",
+        "Removes the contacted supervisor from its cluster.",
         "",
-        "It then watches nothing and looks for no others until 'sentinel discovery enable' or a"
-            + " join."
+        "It then monitors nothing, and does not discover peers until 'sentinel discovery"
+            + " enable' or 'sentinel cluster join'."
       })
   static final class Leave extends ClientCommand {
 
     @Option(
         names = "--force",
-        description = "Even if a master's quorum asks for more members than are left.")
+        description = "Leave even if fewer members remain than a master's quorum.")
     private boolean force;
 
     @Override
     public Integer call() {
-      return ClusterCommand.order(target, out(), "It has left.", words("LEAVE", "", force));
+      return ClusterCommand.order(target, out(), "Left the cluster.", words("LEAVE", "", force));
     }
   }
 
   @Command(
       name = "force-leave",
       description = {
-        "Takes another supervisor out of the cluster, running or not. A majority must agree.",
+        "Removes another supervisor, running or not, from the cluster. A majority must agree.",
         "",
-        "When the majority is lost for good, --unsafe with the word that 'cluster status' shows goes"
-            + " on without all members that are not heard. If they are alive somewhere, two masters"
-            + " are possible."
+        "If the majority is permanently lost, pass --unsafe with the token from 'cluster"
+            + " status' to remove all unreachable members. If they are still running, this can"
+            + " cause a split brain with two masters."
       })
   static final class ForceLeave extends ClientCommand {
 
-    @Parameters(paramLabel = "NODE", description = "Its Name@Host, as 'cluster status' shows it.")
+    @Parameters(paramLabel = "NODE", description = "NAME@HOST, as shown by 'cluster status'.")
     private String node = "";
 
     @Option(
         names = "--force",
         description =
-            "Even if a master's quorum asks for more members than are left, or redis-sentinels go on"
-                + " counting it.")
+            "Remove it even if fewer members remain than a master's quorum, or Redis"
+                + " Sentinels still count it.")
     private boolean force;
 
     @Option(
         names = "--unsafe",
-        paramLabel = "WORD",
-        description = "Without a majority; the word is in 'cluster status'.")
+        paramLabel = "TOKEN",
+        description = "Proceed without a majority; 'cluster status' shows the token.")
     private String unsafe = "";
 
     @Override
@@ -137,45 +140,43 @@ final class ClusterChanges {
         return ClusterCommand.order(
             target,
             out(),
-            "The members that are heard go on without the others.",
+            "Removed all unreachable members.",
             "FORCE-LEAVE",
             node,
             "UNSAFE",
             unsafe);
       }
       return ClusterCommand.order(
-          target, out(), node + " is no member any more.", words("FORCE-LEAVE", node, force));
+          target, out(), node + " is no longer a member.", words("FORCE-LEAVE", node, force));
     }
   }
 
   @Command(
       name = "heal",
-      description = {
-        "Brings members up to date now that were away, or the supervisor that is asked by the others."
-      })
+      description = {"Synchronizes the member list now, for members that missed a change."})
   static final class Heal extends ClientCommand {
 
     @Override
     public Integer call() {
-      return ClusterCommand.order(target, out(), "The newest list is on its way.", "HEAL");
+      return ClusterCommand.order(target, out(), "Synchronizing the member list.", "HEAL");
     }
   }
 
   @Command(
       name = "forget",
       description = {
-        "Counts a redis-sentinel no longer, or a removed member that redis-sentinels have counted.",
+        "Stops counting a Redis Sentinel, or a removed member that Redis Sentinels still counted.",
         "",
-        "Give SENTINEL RESET to the redis-sentinels that are left first, 30 seconds apart."
+        "First send SENTINEL RESET to each remaining Redis Sentinel, 30 seconds apart."
       })
   static final class Forget extends ClientCommand {
 
-    @Parameters(paramLabel = "ID", description = "Its id, as 'cluster status' shows it.")
+    @Parameters(paramLabel = "ID", description = "Supervisor ID, as shown by 'cluster status'.")
     private String id = "";
 
     @Override
     public Integer call() {
-      return ClusterCommand.order(target, out(), "It counts no more.", "FORGET", id);
+      return ClusterCommand.order(target, out(), "It is no longer counted.", "FORGET", id);
     }
   }
 }

@@ -17,15 +17,14 @@ import picocli.CommandLine.Spec;
     name = "cluster",
     mixinStandardHelpOptions = true,
     description = {
-      "Shows and changes which supervisors belong together, where they have an agreed list of"
-          + " members ('cluster.' directives)."
+      "Shows and changes the members of a supervisor cluster (see the 'cluster.' directives)."
     },
     commandListHeading = "%nCommands:%n",
     footerHeading = "%nExamples:%n",
     footer = {
       "  sentinel cluster status -p 26379",
-      "  sentinel cluster join sup1@10.0.0.1     make the supervisor that is asked a member there",
-      "  sentinel cluster force-leave sup3@10.0.0.3     take out one that will not come back"
+      "  sentinel cluster join sup1@10.0.0.1            join the cluster of sup1",
+      "  sentinel cluster force-leave sup3@10.0.0.3     remove a dead member"
     },
     subcommands = {
       ClusterStatusCommand.class,

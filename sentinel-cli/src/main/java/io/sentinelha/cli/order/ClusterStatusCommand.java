@@ -16,16 +16,17 @@ import picocli.CommandLine.Command;
 @Command(
     name = "status",
     description = {
-      "Shows the members of the cluster as the supervisor that is asked hears them.",
+      "Shows the cluster's members as seen by the contacted supervisor.",
       "",
-      "quorum lost: it hears too few to agree on anything; nobody there is promoted."
+      "'quorum lost' means that it reaches too few members for a majority, so it cannot"
+          + " take part in an automatic failover."
     },
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:failed; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "2:invalid command line",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     })
 final class ClusterStatusCommand extends ClientCommand {
 
@@ -53,24 +54,24 @@ final class ClusterStatusCommand extends ClientCommand {
             + ", quorum "
             + status.get("quorum"));
     if ("left".equals(status.get("state"))) {
-      visible.println("It comes back by 'sentinel discovery enable' or 'sentinel cluster join'.");
+      visible.println("To rejoin, run 'sentinel discovery enable' or 'sentinel cluster join'.");
     }
     visible.println("running_nodes: " + list(status, "running_nodes"));
     visible.println("stopped_nodes: " + stopped(status));
     if (!list(status, "behind").isEmpty()) {
       visible.println(
-          "with an older list: "
+          "outdated member list: "
               + list(status, "behind")
-              + "; brought up to date by itself, or by 'sentinel cluster heal'");
+              + "; they catch up automatically, or run 'sentinel cluster heal'");
     }
     if (!list(status, "plain_voters").isEmpty()) {
-      visible.println("others who vote, by id: " + list(status, "plain_voters"));
+      visible.println("voters that are not members, by ID: " + list(status, "plain_voters"));
     }
     Object unsafe = status.getOrDefault("unsafe", "");
     if (!unsafe.equals("")) {
       visible.println(
-          "If the stopped ones will never come back, the others can go on without them: sentinel"
-              + " cluster force-leave NODE --unsafe "
+          "If the stopped members are permanently lost, remove them with: sentinel cluster"
+              + " force-leave NODE --unsafe "
               + unsafe);
     }
     return 0;

@@ -10,10 +10,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "discovery",
     mixinStandardHelpOptions = true,
-    description = {
-      "Lets a supervisor look for others, or not. One that has left its cluster does not until it is"
-          + " told to."
-    },
+    description = {"Turns automatic cluster discovery on or off. Leaving a cluster turns it off."},
     commandListHeading = "%nCommands:%n",
     subcommands = {
       DiscoveryCommand.Enable.class,
@@ -29,22 +26,23 @@ public final class DiscoveryCommand implements Runnable {
     throw new CommandLine.ParameterException(spec.commandLine(), "Missing required subcommand");
   }
 
-  @Command(name = "enable", description = "It looks for others from now on.")
+  @Command(name = "enable", description = "Lets the supervisor discover and join a cluster.")
   static final class Enable extends ClientCommand {
 
     @Override
     public Integer call() {
-      return ClusterCommand.order(target, out(), "It looks for others.", "DISCOVERY", "ENABLE");
+      return ClusterCommand.order(target, out(), "Discovery is enabled.", "DISCOVERY", "ENABLE");
     }
   }
 
-  @Command(name = "disable", description = "It joins no cluster by itself.")
+  @Command(
+      name = "disable",
+      description = "Stops the supervisor from joining a cluster automatically.")
   static final class Disable extends ClientCommand {
 
     @Override
     public Integer call() {
-      return ClusterCommand.order(
-          target, out(), "It does not look for others any more.", "DISCOVERY", "DISABLE");
+      return ClusterCommand.order(target, out(), "Discovery is disabled.", "DISCOVERY", "DISABLE");
     }
   }
 }

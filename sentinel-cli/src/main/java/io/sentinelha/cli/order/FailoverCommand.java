@@ -13,12 +13,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "failover",
     description = {
-      "Promotes a replica now, without asking the other supervisors.",
+      "Promotes a replica now, without the agreement of the other supervisors.",
       "",
-      "For a master that is down and is not replaced by itself. Writes that no replica has can be"
-          + " lost; for a healthy master use 'sentinel switchover'. On a terminal it asks first.",
+      "Use this when the master is down and automatic failover does not happen. Writes"
+          + " that no replica received are lost; for a healthy master use 'sentinel"
+          + " switchover'. Asks for confirmation on a terminal.",
       "",
-      "Ends with status 6 if the old master runs but refuses the supervisors: it stays a master."
+      "Exits with status 6 if the old master is running but rejects the supervisors,"
+          + " and so remains a master."
     },
     footer = "  sentinel failover mymaster --yes")
 public final class FailoverCommand extends ClientCommand {
@@ -31,7 +33,7 @@ public final class FailoverCommand extends ClientCommand {
   @Parameters(paramLabel = "NAME", description = "The master's name.")
   private String name = "";
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Override
@@ -57,7 +59,8 @@ public final class FailoverCommand extends ClientCommand {
       LockSupport.parkNanos(LOOK.toNanos());
     } while (!handover.hasMoved() && (System.nanoTime() - begunBy < 0 || isUnderWay()));
     if (!handover.hasMoved()) {
-      throw new Refusal(Refusal.FAILED, "the failover was given up; 'sentinel explain' says why");
+      throw new Refusal(
+          Refusal.FAILED, "the failover was aborted; run 'sentinel explain' to see why");
     }
   }
 

@@ -59,7 +59,10 @@ final class Handover {
       }
       say("  what-if: " + forecast());
       if (runsOutOfReach()) {
-        say("  " + before + " runs but refuses the supervisors: it cannot be told to follow");
+        say(
+            "  "
+                + before
+                + " is running but refuses the supervisors, so it cannot be made a replica");
       }
     }
     if (!isAgreed && !agrees()) {
@@ -125,9 +128,9 @@ final class Handover {
         throw new Refusal(
             Refusal.IN_DOUBT,
             before
-                + " has not confirmed that it follows the new master. If it hangs, is cut off or refuses the"
-                + " supervisors, it may acknowledge writes that are lost: stop it; 'sentinel explain'"
-                + " tells the loss once it is back");
+                + " has not confirmed that it replicates from the new master. If it hangs, is"
+                + " partitioned or rejects the supervisors, it may acknowledge writes that will be"
+                + " lost. Stop it; when it is back, 'sentinel explain' shows the loss");
       }
       LockSupport.parkNanos(LOOK.toNanos());
     }

@@ -15,19 +15,19 @@ import picocli.CommandLine.Parameters;
     name = "pause",
     mixinStandardHelpOptions = false,
     description = {
-      "Lets no failover of a master begin by itself for a while, for example during maintenance.",
+      "Suspends automatic failover of a master, for example during maintenance.",
       "",
-      "All supervisors of this product that watch the master hear of it. They go on watching, and"
-          + " orders such as 'sentinel switchover' are carried out. It ends by itself, or with"
-          + " 'sentinel resume'."
+      "The pause applies to all Sentinel HA supervisors of the master. They keep"
+          + " monitoring, and manual commands such as 'sentinel switchover' still work. It"
+          + " ends when the time is up, or with 'sentinel resume'."
     },
     exitCodeList = {
       "0:done; how many supervisors know it is said",
       "1:refused; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {
       "  sentinel pause mymaster",
@@ -43,10 +43,10 @@ public final class PauseCommand extends ClientCommand {
   @Option(
       names = "--for",
       paramLabel = "SECONDS",
-      description = "How long, at most 86400 (${DEFAULT-VALUE}).")
+      description = "Duration, at most 86400 (default: ${DEFAULT-VALUE}).")
   private long seconds = 300;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "What others are told.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Note for other operators.")
   private Optional<String> reason = Optional.empty();
 
   @Override

@@ -18,18 +18,19 @@ import picocli.CommandLine.ParameterException;
 @Command(
     name = "prestop",
     description = {
-      "Hands over what a data node leads before it is stopped, so that no write is lost and none"
-          + " waits for a failover: for the stop hook of a container or a package upgrade.",
+      "Switches over before a data node stops, so that no write is lost and clients"
+          + " need not wait for a failover. Use it in a container's stop hook or before a"
+          + " package upgrade.",
       "",
-      "If the node is the master of something that the supervisor watches, another one takes its place"
-          + " by a switchover. If it is a replica, there is nothing to do."
+      "If the node is a monitored master, a replica takes over. If it is a replica,"
+          + " nothing happens."
     },
     exitCodeList = {
       "0:the node can be stopped",
-      "1:it still leads, because there was no switchover; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "1:the switchover failed and the node is still a master; see standard error",
+      "2:invalid command line",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {
       "  sentinel prestop --node 10.0.0.5:6379 -h 10.0.0.11 && systemctl restart redis-server"
@@ -40,13 +41,13 @@ public final class PrestopCommand extends ClientCommand {
       names = "--node",
       paramLabel = "HOST:PORT",
       required = true,
-      description = "The node, as 'sentinel masters' shows it or by a name of that address.")
+      description = "The node's address as shown by 'sentinel masters', or a host name for it.")
   private String node = "";
 
   @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
-      description = "How long a switchover may take (${DEFAULT-VALUE}).")
+      description = "Timeout of each switchover (default: ${DEFAULT-VALUE}).")
   private long timeout = 10_000;
 
   @Override
@@ -60,10 +61,10 @@ public final class PrestopCommand extends ClientCommand {
             .toList();
     for (String name : led) {
       SwitchoverCommand.give(target, List.of("SWITCHOVER", name), timeout);
-      out.println(name + " has another master now.");
+      out.println(name + " has a new master.");
     }
     if (led.isEmpty()) {
-      out.println(node + " leads nothing.");
+      out.println(node + " is not a master; nothing to do.");
     }
     return 0;
   }
@@ -88,7 +89,7 @@ public final class PrestopCommand extends ClientCommand {
     } catch (UnknownHostException e) {
       throw new Refusal(
           Refusal.FAILED,
-          "no address of " + named + " is known: name the node as 'sentinel masters' shows it");
+          "cannot resolve " + named + "; use the address that 'sentinel masters' shows");
     }
   }
 

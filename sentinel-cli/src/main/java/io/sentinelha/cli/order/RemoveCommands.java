@@ -19,7 +19,7 @@ public final class RemoveCommands {
   @Command(
       name = "remove-replica",
       description = {
-        "Makes all supervisors forget a replica, and leave it alone.",
+        "Makes all supervisors forget a replica and stop reconfiguring it.",
         "",
         "The server itself is not changed: stop it, or send it REPLICAOF NO ONE. It is monitored"
             + " again when it next connects to the master. In a lossless group of bundled servers,"
@@ -46,10 +46,10 @@ public final class RemoveCommands {
   @Command(
       name = "remove-supervisor",
       description = {
-        "Makes all supervisors stop counting one that is gone for good.",
+        "Makes all supervisors stop counting a supervisor that is permanently gone.",
         "",
-        "Stop it first; if it is started again, it counts again. With a list of members this is"
-            + " 'sentinel cluster force-leave', which holds for all masters."
+        "Stop it first; if it restarts, it is counted again. In a supervisor cluster this"
+            + " is the same as 'sentinel cluster force-leave', and applies to all masters."
       },
       footer = {"  sentinel remove-supervisor mymaster 10.0.0.13:26379"})
   public static final class Supervisor extends ClientCommand {

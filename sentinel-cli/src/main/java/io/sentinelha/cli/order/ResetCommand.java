@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Makes one supervisor forget replicas and supervisors that are gone.",
       "",
-      "It forgets all of them, and finds the living ones again within seconds. Reset one"
-          + " supervisor at a time, and only while the master is up."
+      "The supervisor forgets all of them and rediscovers the running ones within"
+          + " seconds. Reset one supervisor at a time, and only while the master is up."
     },
     footer = {"  sentinel reset mymaster", "  sentinel reset 'cache-*'"})
 public final class ResetCommand extends ClientCommand {
@@ -25,7 +25,7 @@ public final class ResetCommand extends ClientCommand {
   @Parameters(paramLabel = "PATTERN", description = "A master's name, or a pattern with * and ?.")
   private String pattern = "";
 
-  @Option(names = "--force", description = "Also while a master is down.")
+  @Option(names = "--force", description = "Reset even if a master is down.")
   private boolean force;
 
   @Override
@@ -39,7 +39,7 @@ public final class ResetCommand extends ClientCommand {
         throw new Refusal(
             Refusal.FAILED,
             TextRule.visible(name)
-                + " is down, so its replicas would not be found again; --force resets all the same");
+                + " is down, so its replicas would not be rediscovered; add --force to reset anyway");
       }
     }
     long count = Long.parseLong(target.ask("RESET", pattern).text());

@@ -10,14 +10,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resume",
     mixinStandardHelpOptions = false,
-    description = "Lets failovers of a master begin by themselves again, before a pause is over.",
+    description = "Ends a pause early and re-enables automatic failover of a master.",
     exitCodeList = {
       "0:done; how many supervisors know it is said",
       "1:refused; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {"  sentinel resume mymaster"})
 public final class ResumeCommand extends ClientCommand {

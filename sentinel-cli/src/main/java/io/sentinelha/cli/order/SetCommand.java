@@ -17,9 +17,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "set",
     description = {
-      "Changes settings of a master while it is watched, and saves them.",
+      "Changes and saves settings of a monitored master.",
       "",
-      "Each supervisor has its own settings, so you usually want --all."
+      "In a supervisor cluster the change reaches all members. Otherwise each"
+          + " supervisor has its own settings, so you usually want --all."
     },
     footer = {
       "  sentinel set --all mymaster quorum 2",
@@ -38,10 +39,10 @@ public final class SetCommand extends ClientCommand {
       arity = "2..*",
       paramLabel = "SETTING VALUE...",
       hideParamSyntax = true,
-      description = "As SENTINEL SET takes them.")
+      description = "Settings and values, as for SENTINEL SET.")
   private List<String> settings = new ArrayList<>();
 
-  @Option(names = "--all", description = "On every supervisor of that master.")
+  @Option(names = "--all", description = "Apply to every supervisor of the master.")
   private boolean all;
 
   @Override
@@ -62,8 +63,8 @@ public final class SetCommand extends ClientCommand {
     if (!answers.values().stream().allMatch(OK::equals)) {
       throw new Refusal(
           Refusal.FAILED,
-          "not every supervisor has the change: repeat it for those that are down;"
-              + " a redis-sentinel takes only its own settings");
+          "not every supervisor applied the change; repeat it for those that are down."
+              + " Redis Sentinel rejects settings that only Sentinel HA has");
     }
     return 0;
   }

@@ -20,25 +20,27 @@ import picocli.CommandLine.Parameters;
     description = {
       "Makes a replica the master without losing a write, for example before a restart.",
       "",
-      "A majority of the supervisors must agree. Writes pause until the replica has all of them; if"
-          + " anything goes wrong before it is promoted, they go on as before. On a terminal it asks"
-          + " first.",
+      "A majority of the supervisors must agree. Writes are paused until the replica"
+          + " has caught up; if a step fails before the promotion, they resume on the old"
+          + " master. Asks for confirmation on a terminal.",
       "",
       "It refuses if a node could not replicate from the new master (masterauth, masteruser,"
           + " tls-replication, RDB version), or if ACL users differ so that clients could be locked out.",
       "",
-      "Unless it is a bundled server with write-safety lossless, a master that hangs for longer than the"
-          + " pause acknowledges the waiting writes when it wakes, and those are lost."
+      "If the master hangs for longer than the pause, it then acknowledges the blocked"
+          + " writes, and they are lost. This does not apply to the bundled server with"
+          + " write-safety lossless."
     },
     exitCodeList = {
-      "0:done: the new master takes writes, and the old one and the other replicas replicate from it",
-      "1:refused or given up; the reason is on standard error. The old master stays one, unless it has failed",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address, or it went meanwhile: ask another where the master is",
-      "6:the new master takes writes, but the old one does not answer: it may hang or be cut off",
-      "7:the supervisor wants a password, or another one",
-      "8:the new master takes writes, but a node does not replicate from it"
+      "0:the new master accepts writes, and all other nodes replicate from it",
+      "1:rejected or aborted; see standard error. The master is unchanged, unless it has failed",
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached or disconnected; ask another for the master's address",
+      "6:the new master accepts writes, but the old one does not reply; it may hang or"
+          + " be partitioned",
+      "7:authentication failed, or the user lacks a permission",
+      "8:the new master accepts writes, but a node does not replicate from it"
     },
     footer = {
       "  sentinel switchover mymaster",
@@ -51,21 +53,25 @@ public final class SwitchoverCommand extends ClientCommand {
   @Parameters(paramLabel = "NAME", description = "The master's name.")
   private String name = "";
 
-  @Option(names = "--to", paramLabel = "HOST:PORT", description = "Which replica (the best one).")
+  @Option(
+      names = "--to",
+      paramLabel = "HOST:PORT",
+      description = "Replica to promote (default: the best one).")
   private Optional<String> to = Optional.empty();
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "A replica in this zone, instead of --to.")
+      description = "Promote a replica in this zone, instead of --to.")
   private Optional<String> zone = Optional.empty();
 
   @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
       description =
-          "For the switch, and again for replication to resume (${DEFAULT-VALUE}). The replica has half of down-after-milliseconds"
-              + " (0.5 to 5 s) to catch up, whatever this says.")
+          "Timeout for the switch, and again for replication to resume (default:"
+              + " ${DEFAULT-VALUE}). Regardless of this, the replica must catch up within half of"
+              + " down-after-milliseconds (0.5 to 5 s).")
   private long timeout = 10_000;
 
   @Option(
@@ -75,10 +81,10 @@ public final class SwitchoverCommand extends ClientCommand {
               + " next. All other checks apply.")
   private boolean upgrade;
 
-  @Option(names = "--force", description = "Switch although a check fails.")
+  @Option(names = "--force", description = "Switch over even if a check fails.")
   private boolean force;
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Override

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code ckquorum} command: sends SENTINEL CKQUORUM and prints the reply. */
 @Command(
     name = "ckquorum",
-    description = "Checks that enough supervisors are there for a failover; fails if not.",
+    description = "Checks that enough supervisors are reachable for a failover, and fails if not.",
     footer = "  sentinel ckquorum mymaster")
 public final class CheckQuorumCommand extends ClientCommand {
 

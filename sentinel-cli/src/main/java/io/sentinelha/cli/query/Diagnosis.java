@@ -44,7 +44,7 @@ final class Diagnosis {
                         "supervisor " + address + " was not checked: " + why.text(),
                         null,
                         why.status() == Refusal.FAILED
-                            ? "nothing, if it is a redis-sentinel; else upgrade it"
+                            ? "none if it is a Redis Sentinel; otherwise upgrade it"
                             : "check it from its own machine")));
     return diagnosis.found.stream().sorted(Problem.WORST_FIRST).toList();
   }
@@ -82,7 +82,7 @@ final class Diagnosis {
                         Problem.CRITICAL,
                         "disagreement",
                         name,
-                        "the supervisors name different masters: " + text,
+                        "the supervisors report different masters: " + text,
                         null,
                         "if this lasts, check the network between the supervisors")));
     for (Map.Entry<String, JsonNode> setting :
@@ -125,7 +125,7 @@ final class Diagnosis {
               Problem.ADVICE,
               "clock",
               "",
-              who + "has a clock " + gap + " this machine's, so time lines mislead",
+              who + "has a clock " + gap + " this machine's, which distorts timelines",
               null,
               "run NTP on both"));
     }

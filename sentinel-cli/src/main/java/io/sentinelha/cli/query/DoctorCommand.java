@@ -18,26 +18,27 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "doctor",
     description = {
-      "Checks a running group and its files for weak spots, and names a remedy for each.",
+      "Checks a running group for misconfigurations and risks, and suggests a remedy for each.",
       "",
-      "Quorum against majority, settings that differ, copied ids, announced addresses, clocks,"
-          + " priorities, the guard, missing rights, disk, swap and open files; masterauth, ACL users and"
-          + " versions of the data nodes, with the order of an upgrade. Changes nothing."
+      "Checks the quorum against the majority, differing settings, duplicate IDs,"
+          + " announced addresses, clocks, replica priorities, the write guard, permissions,"
+          + " disk, swap and open files. On data nodes it checks masterauth, ACL users and"
+          + " versions, and suggests an upgrade order. Changes nothing."
     },
     exitCodeList = {
-      "0:nothing found",
+      "0:no findings",
       "1:failed; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
       "5:critical: writes fail, or no failover would happen",
       "6:something else was found",
-      "7:the supervisor wants a password, or another one"
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {"  sentinel doctor", "  sentinel doctor mymaster --json"})
 public final class DoctorCommand extends ClientCommand {
 
-  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (all).")
+  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (default: all).")
   private Optional<String> master = Optional.empty();
 
   @Override

@@ -19,9 +19,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "events",
     description = {
-      "Waits for a supervisor's next event and prints it; with --follow, all of them.",
+      "Prints a supervisor's next event or, with --follow, all further events.",
       "",
-      "Times are UTC. With --json each event is one line. For the past see 'sentinel history'."
+      "Times are UTC. With --json each event is one line. For past failovers see"
+          + " 'sentinel history'."
     },
     footer = {"  sentinel events --follow", "  sentinel events --follow --master mymaster --json"})
 public final class EventsCommand extends ClientCommand {
@@ -32,13 +33,13 @@ public final class EventsCommand extends ClientCommand {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on until interrupted, also through restarts of the supervisor.")
+      description = "Continue until interrupted, and reconnect if the supervisor restarts.")
   private boolean follow;
 
   @Option(
       names = {"-m", "--master"},
       paramLabel = "NAME",
-      description = "Only of this master (all).")
+      description = "Only events of this master (default: all).")
   private Optional<String> master = Optional.empty();
 
   @Override
@@ -50,7 +51,7 @@ public final class EventsCommand extends ClientCommand {
     while (true) {
       try (Session session = target.open()) {
         session.subscribe();
-        err.println("waiting for events of " + target.address());
+        err.println("waiting for events from " + target.address());
         wasConnected = true;
         isLossTold = false;
         relay(session);

@@ -20,19 +20,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "explain",
     description = {
-      "Explains one past failover: who thought what when, who voted for whom, why this replica and"
-          + " why not each other, what took how long, and what was lost.",
+      "Explains a past failover: its timeline, the votes, why the replica was chosen,"
+          + " the duration of each phase, and any lost writes.",
       "",
-      "Asks the supervisor that is named and all others that it knows, and puts together what they"
-          + " tell; says which of them told nothing."
+      "Merges the records of the contacted supervisor and all its peers, and lists"
+          + " those that have none."
     },
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:failed, or no such failover is remembered; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
-      "7:the supervisor wants a password, or another one"
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {
       "  sentinel explain                                     the last failover of the only master",
@@ -43,16 +43,18 @@ public final class ExplainCommand extends ClientCommand {
   @Option(
       names = "--master",
       paramLabel = "NAME",
-      description = "The master's name; may be left out when only one is watched, or one is down.")
+      description = "The master's name. Optional if only one master is monitored, or one is down.")
   private Optional<String> master = Optional.empty();
 
   @Option(
       names = "--failover",
       paramLabel = "ID",
-      description = "As 'sentinel history' lists it, or the epoch in it (the last failover).")
+      description = "Failover ID from 'sentinel history', or its epoch (default: the latest).")
   private Optional<String> failover = Optional.empty();
 
-  @Option(names = "--details", description = "Everything, not only what fits on a screen.")
+  @Option(
+      names = "--details",
+      description = "Print the full report instead of a one-screen summary.")
   private boolean details;
 
   private final List<Witness> witnesses = new ArrayList<>();
@@ -75,7 +77,7 @@ public final class ExplainCommand extends ClientCommand {
     }
     if (witnesses.isEmpty() && failover.isEmpty() && !outages.masters().isEmpty()) {
       tell(
-          "No failover has been tried.",
+          "No failover has been attempted.",
           "FailoverExplanation",
           Map.of("accounts", List.of(), "outages", outages.masters()));
       return 0;
@@ -101,8 +103,8 @@ public final class ExplainCommand extends ClientCommand {
       throw new Refusal(
           Refusal.FAILED,
           names.isEmpty()
-              ? "no master is watched there"
-              : "several masters are watched: name one of them with --master: "
+              ? "the supervisor monitors no master"
+              : "several masters are monitored; choose one with --master: "
                   + String.join(", ", names));
     }
     return names.get(0);
@@ -113,7 +115,7 @@ public final class ExplainCommand extends ClientCommand {
     String account =
         (id.isPresent() ? whom.ask("EXPLAIN", name, id.get()) : whom.ask("EXPLAIN", name)).text();
     if (account.isEmpty()) {
-      silent.put(address, "remembers nothing of it");
+      silent.put(address, "it does not know this failover");
       return;
     }
     witnesses.add(new Witness(address, Json.tree(account, address)));
@@ -134,7 +136,7 @@ public final class ExplainCommand extends ClientCommand {
           "no failover of "
               + name
               + failover.map(id -> " with the id " + id).orElse("")
-              + " is remembered; see 'sentinel history'");
+              + " is on record; see 'sentinel history'");
     }
     // If the first supervisor had no record, each peer sent its newest, and those may differ.
     String id =
@@ -145,7 +147,7 @@ public final class ExplainCommand extends ClientCommand {
     List<Witness> same = witnesses.stream().filter(w -> w.id().equals(id)).toList();
     witnesses.stream()
         .filter(w -> !same.contains(w))
-        .forEach(w -> silent.put(w.address(), "remembers nothing of it"));
+        .forEach(w -> silent.put(w.address(), "it does not know this failover"));
     return new Explanation(id, same, silent);
   }
 }

@@ -38,14 +38,14 @@ final class ExplanationText {
 
   private static Map<String, String> phases() {
     Map<String, String> phases = new LinkedHashMap<>();
-    phases.put("detection", "from the last sign of life until the leader found it down");
+    phases.put("detection", "from the last valid reply until the leader marked it as down");
     phases.put("agreement", "until enough supervisors agreed");
-    phases.put("candidacy", "until the leader stood for election");
-    phases.put("election", "until it was elected, its own vote on disk included");
-    phases.put("selection", "until a replica was chosen, fresh reports included");
+    phases.put("candidacy", "until the leader started the election");
+    phases.put("election", "until it was elected, including saving its own vote");
+    phases.put("selection", "until a replica was chosen, including fresh INFO replies");
     phases.put("promotion", "until that replica reported that it is the master");
-    phases.put("saving", "until the new configuration was on disk and told");
-    phases.put("reconfiguration", "until the other replicas followed");
+    phases.put("saving", "until the new configuration was saved and announced");
+    phases.put("reconfiguration", "until the other replicas were reconfigured");
     return phases;
   }
 
@@ -66,7 +66,7 @@ final class ExplanationText {
       out.println();
       explanation
           .silent()
-          .forEach((address, why) -> out.println(address + " told nothing: " + why));
+          .forEach((address, why) -> out.println(address + " gave no record: " + why));
       out.println("--details adds every supervisor's steps, the votes, durations and losses.");
     }
     out.flush();
@@ -96,10 +96,11 @@ final class ExplanationText {
                   + named(reason));
       case "kept" ->
           out.println(name + " keeps its master " + end.text("from") + ", in a new term");
-      case "interrupted" -> out.println(name + ": the failover was not seen to its end: " + reason);
+      case "interrupted" ->
+          out.println(name + ": the end of the failover was not observed: " + reason);
       case STAYED ->
           out.println(name + " was restarted at " + end.text("from") + " and was not failed over");
-      default -> out.println(name + ": a failover is under way");
+      default -> out.println(name + ": a failover is in progress");
     }
     out.println("  when    " + start + " (" + all.id() + ")");
     out.println("  cause   " + cause());
@@ -120,7 +121,7 @@ final class ExplanationText {
   private String took() {
     String millis = main.text("outageMillis");
     String from =
-        main.text("cause").equals("ordered") ? "after the order" : "after its last sign of life";
+        main.text("cause").equals("ordered") ? "after the request" : "after its last valid reply";
     if (millis.isEmpty()) {
       return "";
     }
@@ -136,11 +137,10 @@ final class ExplanationText {
             .findFirst()
             .orElse("");
     return switch (main.text("cause")) {
-      case "ordered" -> "an operator ordered it";
-      case "no-term" -> "a lossless master needs a new term at first, and after a restart";
-      case "unseen" -> "not known to those who tell";
-      case "went-back" ->
-          "it came back without data that it had, or nothing tells that it has them";
+      case "ordered" -> "an operator requested it";
+      case "no-term" -> "a lossless master needs a new term at setup and after a restart";
+      case "unseen" -> "unknown to the supervisors that replied";
+      case "went-back" -> "it restarted with missing data, or its data could not be verified";
       default -> details.isEmpty() ? main.text("cause") : details;
     };
   }
@@ -151,7 +151,7 @@ final class ExplanationText {
       return "";
     }
     if (isWithoutElection()) {
-      return named(id.get()) + ", by order, without an election";
+      return named(id.get()) + ", forced, without an election";
     }
     long count =
         all.votes().values().stream()
@@ -187,8 +187,8 @@ final class ExplanationText {
     out.println(
         "TIMELINE, from "
             + (all.startsWithSignOfLife()
-                ? "the last sign of life that " + main.address() + " saw"
-                : "the first thing that " + main.address() + " tells"));
+                ? "the last valid reply that " + main.address() + " received"
+                : "the first event that " + main.address() + " recorded"));
     boolean several = !lines.stream().allMatch(this::isMain);
     int width = all.witnesses().stream().mapToInt(w -> w.address().length()).max().orElse(0);
     for (Line line : lines) {
@@ -202,12 +202,15 @@ final class ExplanationText {
               + MomentText.of(line.moment(), names));
     }
     if (several) {
-      out.println("  ~ by another clock than " + main.address() + "'s: the order may be wrong by");
-      out.println("    as much as the clocks of these machines differ");
+      out.println(
+          "  ~ timed by a different clock than "
+              + main.address()
+              + "'s, so the order may be wrong by");
+      out.println("    as much as the clocks differ");
     }
     int omitted = all.witnesses().stream().mapToInt(w -> w.account().path("omitted").asInt()).sum();
     if (omitted > 0) {
-      out.println("  " + omitted + " more were not kept");
+      out.println("  " + omitted + " more events were not recorded");
     }
   }
 
@@ -244,7 +247,7 @@ final class ExplanationText {
     }
     return switch (text(vote.path("state"))) {
       case "given" -> "for " + whom + behind;
-      case "refused" -> "no vote: it answered without one for this epoch" + behind;
+      case "refused" -> "no vote: it replied without voting in this epoch" + behind;
       case "no-answer" -> "no answer" + behind;
       case "not-reached" -> "not asked: no connection to it";
       default -> text(vote.path("state"));
@@ -257,7 +260,7 @@ final class ExplanationText {
       return;
     }
     out.println();
-    out.println("REPLICAS, as " + main.address() + " judged them");
+    out.println("REPLICAS, as " + main.address() + " evaluated them");
     for (JsonNode candidate : candidates) {
       String judgement =
           switch (text(candidate.path("judgement"))) {
@@ -310,11 +313,12 @@ final class ExplanationText {
 
   private void sources() {
     out.println();
-    out.println("TOLD BY");
+    out.println("SOURCES");
     for (Witness witness : all.witnesses()) {
       out.println("  " + witness.address() + "  " + witness.text("standing"));
     }
-    all.silent().forEach((address, why) -> out.println("  " + address + "  told nothing: " + why));
+    all.silent()
+        .forEach((address, why) -> out.println("  " + address + "  gave no record: " + why));
   }
 
   private boolean isMain(Line line) {

@@ -19,15 +19,15 @@ import picocli.CommandLine.Option;
 @Command(
     name = "history",
     description = {
-      "Lists past failovers that a supervisor remembers, the newest first, and restarts after which"
-          + " a master lacked data.",
+      "Lists a supervisor's recorded failovers, newest first, and restarts in which a"
+          + " master lost data.",
       "",
-      "loss says what lost-bytes-at-least is worth: exact, at-least, or unknown.",
+      "LOSS says how reliable LOST-BYTES-AT-LEAST is: exact, at-least or unknown.",
       "",
-      "Times are in milliseconds. outage-ms is what this supervisor saw: the time from the last"
-          + " sign of life of the old master that it had to the moment at which it knew the new"
-          + " one; another supervisor's figure may differ. standing is the part that it had in it."
-          + " 'sentinel explain' tells all about one of them, with the leader's figure."
+      "OUTAGE-MS is what this supervisor saw: the milliseconds from the old master's"
+          + " last valid reply until it learned the new master. Other supervisors may report"
+          + " different values. STANDING is its role in the failover. 'sentinel explain' shows"
+          + " one failover in detail, with the leader's figure."
     },
     footer = {"  sentinel history -p 26379", "  sentinel history --master mymaster --json"})
 public final class HistoryCommand extends ClientCommand {
@@ -46,13 +46,13 @@ public final class HistoryCommand extends ClientCommand {
           "standing",
           "reason");
 
-  @Option(names = "--master", paramLabel = "NAME", description = "Only of this master (all).")
+  @Option(names = "--master", paramLabel = "NAME", description = "Only this master (default: all).")
   private Optional<String> master = Optional.empty();
 
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "At most so many per master (${DEFAULT-VALUE}).")
+      description = "Maximum entries per master (default: ${DEFAULT-VALUE}).")
   private int count = 20;
 
   @Override
@@ -71,7 +71,7 @@ public final class HistoryCommand extends ClientCommand {
       Outages.at(target, master).print(out, hasColours());
     }
     if (all.isEmpty() && !target.wantsJson()) {
-      out.println("nothing remembered");
+      out.println("no failovers on record");
     } else {
       target.print(out, "FailoverList", all, COLUMNS);
     }

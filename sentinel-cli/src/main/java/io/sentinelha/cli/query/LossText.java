@@ -48,17 +48,17 @@ final class LossText {
 
   String inShort() {
     String bytes = text(loss.path("atLeastBytes"));
-    String what = " bytes of " + whose + "'s stream of writes";
+    String what = " bytes of " + whose + "'s replication stream";
     return switch (certainty(loss)) {
       case EXACT ->
           bytes.equals("0")
-              ? "nothing: " + whose + " took no write that is missing"
+              ? "nothing: " + whose + " accepted no write that is missing"
               : "exactly " + bytes + what;
       case AT_LEAST -> "at least " + bytes + what;
       default ->
           text(loss.path("formerOffset")).isEmpty() || text(loss.path("keptOffset")).isEmpty()
-              ? "not known: what there was and what there is cannot be compared"
-              : "not known: nothing tells what " + whose + " took last";
+              ? "not known: the old and new replication offsets cannot be compared"
+              : "not known: there is no final offset of " + whose;
     };
   }
 
@@ -74,14 +74,14 @@ final class LossText {
     if (!kept.isEmpty()) {
       lines.add(
           isRestart
-              ? "it came back with it up to byte " + kept
+              ? "it restarted with data up to byte " + kept
               : "the new master continues it from byte " + kept);
     }
     if (!certainty(loss).equals(EXACT)) {
       lines.add(
           former.isEmpty()
-              ? "what " + whose + " took in before its end is in no figure"
-              : "writes that " + whose + " took in beyond byte " + former + " are in no figure");
+              ? "writes that " + whose + " accepted before it failed are not counted"
+              : "writes that " + whose + " accepted beyond byte " + former + " are not counted");
     }
     if (!certainty(loss).equals(EXACT) || loss.path("atLeastBytes").asLong() > 0) {
       window().ifPresent(lines::add);
@@ -96,17 +96,17 @@ final class LossText {
       return Optional.empty();
     }
     return Optional.of(
-        "what is missing was acknowledged "
+        "the missing writes were acknowledged "
             + from.map(t -> "after " + t).orElse("at any time")
-            + until.map(t -> " and before " + t).orElse(", until " + whose + "'s end"));
+            + until.map(t -> " and before " + t).orElse(", until " + whose + "'s failure"));
   }
 
   private String source() {
     return switch (text(loss.path("knownFrom"))) {
-      case "last-report" -> "its last report before the end";
-      case "other-replica" -> "a replica that had come further than " + whose + "'s last report";
-      case "report-afterwards" -> "its own report after the promotion";
-      default -> "nowhere";
+      case "last-report" -> "its last INFO reply before it failed";
+      case "other-replica" -> "a replica that was ahead of " + whose + "'s last INFO reply";
+      case "report-afterwards" -> "its own INFO reply after the promotion";
+      default -> "an unknown source";
     };
   }
 

@@ -55,7 +55,9 @@ record Outages(List<JsonNode> masters) {
           .path("supervisors")
           .forEach(peer -> names.put(peer.path("id").asText(), peer.path("address").asText()));
       out.println(
-          "SO FAR with " + master.path("name").asText() + ", the supervisor that was asked");
+          "TIMELINE SO FAR of "
+              + master.path("name").asText()
+              + ", as seen by the contacted supervisor");
       for (JsonNode moment : master.path("outage")) {
         out.println(
             String.format(

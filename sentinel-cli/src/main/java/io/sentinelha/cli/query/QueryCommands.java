@@ -17,18 +17,18 @@ public final class QueryCommands {
   @Command(
       name = "masters",
       description = {
-        "Lists the masters that a supervisor watches.",
+        "Lists the masters that a supervisor monitors.",
         "",
-        "Any supervisor of this protocol can be asked, redis-sentinel too. The flags of a master that"
-            + " is well are 'master' alone; s_down: down in this supervisor's eyes; o_down: enough"
-            + " supervisors agree."
+        "Also works against Redis Sentinel. A healthy master has only the flag 'master'."
+            + " s_down means that this supervisor marks it as down, o_down that the quorum"
+            + " agrees."
       },
       exitCodeList = {
-        "0:done",
+        "0:success",
         "1:failed; the reason is on standard error",
-        "2:wrong usage of the command line",
-        "4:no supervisor answers at that address",
-        "7:the supervisor wants a password, or another one"
+        "2:invalid command line",
+        "4:the supervisor cannot be reached",
+        "7:authentication failed, or the user lacks a permission"
       },
       footer = {"  sentinel masters -h 10.0.0.5 -p 26379", "  sentinel masters --json"})
   public static final class Masters extends ClientCommand {
@@ -56,9 +56,9 @@ public final class QueryCommands {
   @Command(
       name = "replicas",
       description = {
-        "Lists the replicas of a master, as a supervisor knows them.",
+        "Lists the replicas of a master that a supervisor knows.",
         "",
-        "A slave-priority of 0 means: never to be promoted; lower numbers are preferred."
+        "A lower slave-priority is preferred for promotion, but 0 means never promote."
       },
       footer = {"  sentinel replicas mymaster -p 26379"})
   public static final class Replicas extends ClientCommand {
@@ -88,9 +88,9 @@ public final class QueryCommands {
   @Command(
       name = "sentinels",
       description = {
-        "Lists the other supervisors of a master; the one that is asked is not in the list.",
+        "Lists the supervisors of a master, except the contacted one.",
         "",
-        "last-hello-message is the time since that supervisor was last heard, in milliseconds."
+        "last-hello-message is the time since that supervisor's last hello, in milliseconds."
       },
       footer = {"  sentinel sentinels mymaster -p 26379"})
   public static final class Sentinels extends ClientCommand {
@@ -112,7 +112,7 @@ public final class QueryCommands {
 
   @Command(
       name = "master-addr",
-      description = {"Prints where a master is now: address and port, separated by a blank."},
+      description = {"Prints a master's current host and port, separated by a space."},
       footer = {"  $ sentinel master-addr mymaster -p 26379", "  10.0.0.1 6379"})
   public static final class MasterAddr extends ClientCommand {
 

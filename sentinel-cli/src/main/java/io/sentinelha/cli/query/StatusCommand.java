@@ -19,19 +19,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "status",
     description = {
-      "Shows the whole group as all its supervisors see it: what is wrong, since when, what to do.",
+      "Shows the group as all its supervisors see it, with each problem, its duration"
+          + " and a remedy.",
       "",
       "Uses colours on a terminal, unless NO_COLOR is set."
     },
     exitCodeList = {
-      "0:all is well",
+      "0:healthy",
       "1:failed; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
       "5:critical: writes fail, or no failover would happen",
       "6:something has failed, and the group copes",
-      "7:the supervisor wants a password, or another one"
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {"  sentinel status", "  sentinel status mymaster -h 10.0.0.11 --watch"})
 public final class StatusCommand extends ClientCommand {
@@ -39,12 +40,12 @@ public final class StatusCommand extends ClientCommand {
   private static final Duration REFRESH = Duration.ofSeconds(1);
   private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
-  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (all).")
+  @Parameters(paramLabel = "NAME", arity = "0..1", description = "Only this master (default: all).")
   private Optional<String> master = Optional.empty();
 
   @Option(
       names = {"-w", "--watch"},
-      description = "Show it again every second, until interrupted.")
+      description = "Refresh every second until interrupted.")
   private boolean watch;
 
   @Override
@@ -79,7 +80,7 @@ public final class StatusCommand extends ClientCommand {
       text.problems(
           problems,
           survey.reports().get(0).masters().isEmpty()
-              ? "no master is watched"
+              ? "no master is monitored"
               : "every master is up and could be failed over");
       text.groups(survey, problems);
     }

@@ -19,27 +19,27 @@ import picocli.CommandLine.Option;
 @Command(
     name = "what-if",
     description = {
-      "Tells what would happen if a master died now: whether it would be failed over, who would"
-          + " agree, which replica would win, and why each other one would not.",
+      "Predicts what would happen if a master failed now: whether it would be failed"
+          + " over, which supervisors would agree, which replica would be promoted, and why"
+          + " the others would not.",
       "",
-      "The supervisor lets a copy of its engine live through the death; nothing is done to anybody."
-          + " It tells what it can see itself: one that is cut off from the others says so. Without"
-          + " --master all masters are asked about."
+      "The supervisor simulates the failure on a copy of its state and changes nothing."
+          + " The prediction reflects only its own view; a partitioned supervisor says so."
     },
     exitCodeList = {
-      "0:done; each of the masters would be failed over, or is being failed over",
+      "0:every master would be failed over, or a failover is in progress",
       "1:failed; the reason is on standard error",
-      "2:wrong usage of the command line",
-      "3:no master of that name is watched",
-      "4:no supervisor answers at that address",
+      "2:invalid command line",
+      "3:no master with that name is monitored",
+      "4:the supervisor cannot be reached",
       "5:a master would not be failed over",
-      "7:the supervisor wants a password, or another one"
+      "7:authentication failed, or the user lacks a permission"
     },
     footer = {
       "  sentinel what-if -p 26379",
       "  sentinel what-if --master mymaster --json",
       "  sentinel what-if --lose-zone eu-west-1a",
-      "  sentinel what-if > /dev/null || echo 'somebody should look'"
+      "  sentinel what-if > /dev/null || echo 'failover would not work'"
     })
 public final class WhatIfCommand extends ClientCommand {
 
@@ -49,7 +49,7 @@ public final class WhatIfCommand extends ClientCommand {
   @Option(
       names = {"-m", "--master"},
       paramLabel = "NAME",
-      description = "The master's name (all).")
+      description = "Only this master (default: all).")
   private Optional<String> name = Optional.empty();
 
   @Option(
@@ -128,9 +128,9 @@ public final class WhatIfCommand extends ClientCommand {
     }
     String refused = text(f, "connection-refused-down-after-milliseconds");
     out.println(
-        "  found down after "
+        "  marked as down after "
             + text(f, "down-after-milliseconds")
-            + " ms of silence"
+            + " ms without a reply"
             + (refused.equals("0") ? "" : ", or " + refused + " ms of refused connections"));
     if (!text(f, "tilt-milliseconds").equals("0")) {
       out.println(
@@ -141,7 +141,8 @@ public final class WhatIfCommand extends ClientCommand {
     String awaited = text(f, "master-awaited-milliseconds");
     if (!awaited.equals("?") && !awaited.equals("0")) {
       out.println(
-          "  no replica was up to date since it started: the master would be waited for "
+          "  no replica has been in sync since startup, so the failover would wait for the"
+              + " master for "
               + awaited
               + " ms");
     }
