@@ -178,43 +178,22 @@ public final class ContainerNode implements Node {
 
   /** Drops all packets from and to the given nodes. Other traffic is unaffected. */
   public void cutFrom(ContainerNode... others) throws IOException, InterruptedException {
-    rule("-I", "INPUT", "-s", addresses(others), "-j", "DROP");
-    rule("-I", "OUTPUT", "-d", addresses(others), "-j", "DROP");
+    rule("-I INPUT -s " + addresses(others) + " -j DROP");
+    rule("-I OUTPUT -d " + addresses(others) + " -j DROP");
   }
 
   /** Creates a one-way partition: this node cannot connect to the others, but they can to it. */
   public void blockCallsTo(ContainerNode... others) throws IOException, InterruptedException {
     for (ContainerNode other : others) {
-      rule(
-          "-I",
-          "OUTPUT",
-          "-d",
-          other.address,
-          "-p",
-          "tcp",
-          "--dport",
-          Integer.toString(other.port),
-          "-j",
-          "DROP");
+      rule("-I OUTPUT -d " + other.address + " -p tcp --dport " + other.port + " -j DROP");
     }
   }
 
   /** Drops packets from other nodes at random. */
   public void losePacketsFrom(double share, ContainerNode... others)
       throws IOException, InterruptedException {
-    rule(
-        "-I",
-        "INPUT",
-        "-s",
-        addresses(others),
-        "-m",
-        "statistic",
-        "--mode",
-        "random",
-        "--probability",
-        Double.toString(share),
-        "-j",
-        "DROP");
+    String randomly = " -m statistic --mode random --probability " + share;
+    rule("-I INPUT -s " + addresses(others) + randomly + " -j DROP");
   }
 
   /** Undoes a pause and all network faults. */
@@ -234,11 +213,8 @@ public final class ContainerNode implements Node {
     return Arrays.stream(nodes).map(node -> node.address).collect(Collectors.joining(","));
   }
 
-  private void rule(String... words) throws IOException, InterruptedException {
-    String[] command = new String[words.length + 2];
-    command[0] = "iptables";
-    command[1] = "-w";
-    System.arraycopy(words, 0, command, 2, words.length);
+  private void rule(String arguments) throws IOException, InterruptedException {
+    String[] command = ("iptables -w " + arguments).split(" ");
     ExecResult result = rules().execInContainer(command);
     if (result.getExitCode() != 0) {
       throw new IOException(String.join(" ", command) + ": " + result);

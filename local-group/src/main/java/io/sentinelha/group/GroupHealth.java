@@ -35,21 +35,13 @@ final class GroupHealth {
    * @throws IllegalStateException if a node has exited, so that waiting is pointless
    */
   boolean check(Node master) throws IOException {
+    String port = Integer.toString(master.port());
+    Map<String, String> linked =
+        Map.of("master_host", master.host(), "master_port", port, "master_link_status", "up");
     for (Node server : group.servers) {
       try (RespClient client = connect(server)) {
         Map<String, String> info = RespClient.info(client.call("INFO", "replication"));
-        require(
-            server,
-            info,
-            server.equals(master)
-                ? Map.of("role", "master")
-                : Map.of(
-                    "master_host",
-                    master.host(),
-                    "master_port",
-                    "" + master.port(),
-                    "master_link_status",
-                    "up"));
+        require(server, info, server.equals(master) ? Map.of("role", "master") : linked);
       }
     }
     for (Node supervisor : group.supervisors) {
@@ -60,20 +52,12 @@ final class GroupHealth {
 
   private void checkSupervisor(Node supervisor, Node master) throws IOException {
     try (RespClient client = connect(supervisor)) {
-      require(
-          supervisor,
-          RespClient.toMap(client.call("SENTINEL", "MASTER", LocalGroup.NAME)),
-          Map.of(
-              "ip",
-              master.host(),
-              "port",
-              "" + master.port(),
-              "flags",
-              "master",
-              "num-slaves",
-              "" + (group.servers.size() - 1),
-              "num-other-sentinels",
-              "" + (group.supervisors.size() - 1)));
+      Map<String, String> seen =
+          RespClient.toMap(client.call("SENTINEL", "MASTER", LocalGroup.NAME));
+      require(supervisor, seen, Map.of("ip", master.host(), "port", "" + master.port()));
+      require(supervisor, seen, Map.of("flags", "master"));
+      require(supervisor, seen, Map.of("num-slaves", "" + (group.servers.size() - 1)));
+      require(supervisor, seen, Map.of("num-other-sentinels", "" + (group.supervisors.size() - 1)));
       for (RespValue replica :
           RespClient.elements(client.call("SENTINEL", "SLAVES", LocalGroup.NAME))) {
         require(

@@ -220,10 +220,4 @@ public final class ProcessGroup extends LocalGroup<ServerProcess> {
         ? Optional.of(Integer.parseInt(RespClient.text(reply.get(1))))
         : Optional.empty();
   }
-
-  @Override
-  public void close() {
-    supervisors.forEach(ServerProcess::close);
-    servers.forEach(ServerProcess::close);
-  }
 }

@@ -224,23 +224,28 @@ public final class SentinelWriter implements AutoCloseable {
   }
 
   private List<Acknowledged> missingOn(String host, int port) throws IOException {
-    List<Acknowledged> missing = new ArrayList<>();
     try (RespClient client = new RespClient(host, port, 500)) {
-      List<Acknowledged> all = acknowledged();
-      for (int from = 0; from < all.size(); from += ASKED) {
-        List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + ASKED));
-        List<String> words = new ArrayList<>(List.of("MGET"));
-        part.forEach(write -> words.add(key(write.sequence)));
-        client.send(words.toArray(String[]::new));
-        RespValue reply = client.receive(5_000);
-        List<RespValue> values = RespClient.elements(reply);
-        if (values.size() != part.size()) {
-          throw new IOException(port + " rejected MGET: " + RespClient.text(reply));
-        }
-        for (int i = 0; i < part.size(); i++) {
-          if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {
-            missing.add(part.get(i));
-          }
+      return missing(client, prefix, acknowledged());
+    }
+  }
+
+  /** Returns the writes whose key, {@code prefix:sequence}, lacks its value on the server. */
+  public static List<Acknowledged> missing(RespClient client, String prefix, List<Acknowledged> all)
+      throws IOException {
+    List<Acknowledged> missing = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += ASKED) {
+      List<Acknowledged> part = all.subList(from, Math.min(all.size(), from + ASKED));
+      List<String> words = new ArrayList<>(List.of("MGET"));
+      part.forEach(write -> words.add(prefix + ":" + write.sequence));
+      client.send(words.toArray(String[]::new));
+      RespValue reply = client.receive(10_000);
+      List<RespValue> values = RespClient.elements(reply);
+      if (values.size() != part.size()) {
+        throw new IOException(client.port + " rejected MGET: " + RespClient.text(reply));
+      }
+      for (int i = 0; i < part.size(); i++) {
+        if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {
+          missing.add(part.get(i));
         }
       }
     }

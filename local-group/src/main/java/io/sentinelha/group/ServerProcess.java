@@ -118,10 +118,7 @@ public final class ServerProcess implements Node {
   /** Sends SIGTERM, waits, and returns the exit status. */
   public int terminate(int seconds) throws InterruptedException {
     process.destroy();
-    if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-      throw new IllegalStateException(name + " did not end within " + seconds + " s");
-    }
-    return process.exitValue();
+    return waitForEnd(seconds);
   }
 
   /** Waits for the process to exit, then runs the same command again. */

@@ -24,6 +24,16 @@ public record Figures(double min, double median, double p90, double max) {
     return of(all.stream().map(figure::applyAsDouble).toList());
   }
 
+  public static <T> double median(List<T> all, ToDoubleFunction<T> figure) {
+    return of(all, figure).median();
+  }
+
+  /** Returns the nearest-rank percentile of sorted nanoseconds, in milliseconds. */
+  public static double percentile(long[] sorted, double share) {
+    int index = (int) Math.ceil(share * sorted.length) - 1;
+    return sorted.length == 0 ? Double.NaN : sorted[Math.max(0, index)] / 1e6;
+  }
+
   /** Returns the milliseconds between two {@link System#nanoTime} values, rounded to a tenth. */
   public static double millis(long from, long to) {
     return Math.round((to - from) / 1e5) / 10.0;

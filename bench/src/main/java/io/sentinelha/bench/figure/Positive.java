@@ -6,8 +6,6 @@ import picocli.CommandLine.TypeConversionException;
 /** A picocli converter that accepts only positive integers. */
 public final class Positive implements ITypeConverter<Integer> {
 
-  Positive() {}
-
   @Override
   public Integer convert(String value) {
     try {

@@ -20,6 +20,15 @@ public final class RunFolders {
     return folder;
   }
 
+  /** Splits a command line. A relative program becomes absolute, since it runs elsewhere. */
+  public static List<String> command(String line) {
+    String[] words = line.split(" ");
+    if (words[0].indexOf('/') > 0) {
+      words[0] = Path.of(words[0]).toAbsolutePath().toString();
+    }
+    return List.of(words);
+  }
+
   /** Deletes the directories after a successful run, and otherwise prints their paths. */
   public static void end(boolean wentWell) {
     for (Path folder : MADE) {

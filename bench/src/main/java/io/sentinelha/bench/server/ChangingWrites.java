@@ -40,11 +40,24 @@ final class ChangingWrites implements AutoCloseable {
   private int unanswered;
   private int unsent;
 
+  /** Sets {@code count} keys of 10 digits, which {@link SteadyWriter} can then overwrite. */
+  static void fill(int port, int count, int valueBytes) throws IOException {
+    try (ChangingWrites writes = new ChangingWrites(port, "SET ##########")) {
+      for (int i = 0; i < count; i++) {
+        writes.write(i, valueBytes);
+      }
+    }
+  }
+
   ChangingWrites(int port, Shape shape) throws IOException {
+    this(port, shape.words);
+  }
+
+  private ChangingWrites(int port, String template) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
     out = new BufferedOutputStream(socket.getOutputStream(), 1 << 16);
-    List<String> words = List.of(shape.words.split(" "));
+    List<String> words = List.of(template.split(" "));
     String text =
         "*"
             + (words.size() + 1)

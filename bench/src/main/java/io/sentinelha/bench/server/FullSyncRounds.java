@@ -15,23 +15,6 @@ final class FullSyncRounds implements AutoCloseable {
   /** The data set, the writes per second, and the seconds measured without a sync. */
   record Load(int keys, int valueBytes, int rate, int seconds) {}
 
-  /** What was measured in a round: seconds, milliseconds, and shares from 0 to 1. */
-  record Round(
-      double took,
-      double quiet999,
-      double quietMax,
-      double sync999,
-      double syncMax,
-      double syncMaxAt,
-      double growth,
-      double quietStolen,
-      double syncStolen) {
-
-    boolean isCalm() {
-      return Math.max(quietStolen, syncStolen) <= Steal.MOST;
-    }
-  }
-
   /** Both kinds of server log this when a snapshot for replicas begins. */
   private static final String SNAPSHOT = "Starting BGSAVE for SYNC with target";
 
@@ -49,29 +32,16 @@ final class FullSyncRounds implements AutoCloseable {
   private final ReplicationLink control;
   private int started;
 
-  private FullSyncRounds(
-      ServerKind kind,
-      Load load,
-      Path folder,
-      PrintStream out,
-      ServerProcess master,
-      ReplicationLink control) {
+  /** Starts a master and fills it. */
+  FullSyncRounds(ServerKind kind, Load load, Path folder, PrintStream out) throws IOException {
     this.kind = kind;
     this.load = load;
     this.folder = folder;
     this.out = out;
-    this.master = master;
-    this.control = control;
-  }
-
-  /** Starts a master and fills it. */
-  static FullSyncRounds start(ServerKind kind, Load load, Path folder, PrintStream out)
-      throws IOException {
-    ServerProcess master = kind.start(folder, "master");
+    master = kind.start(folder, "master");
     try {
-      FillKeys.fill(master.port, load.keys, load.valueBytes);
-      ReplicationLink control = new ReplicationLink(master.port);
-      return new FullSyncRounds(kind, load, folder, out, master, control);
+      ChangingWrites.fill(master.port, load.keys, load.valueBytes);
+      control = new ReplicationLink(master.port);
     } catch (IOException | RuntimeException e) {
       master.close();
       throw e;
@@ -79,7 +49,7 @@ final class FullSyncRounds implements AutoCloseable {
   }
 
   /** Measures the full sync of one replica. */
-  Round round() throws IOException, InterruptedException {
+  Impact round() throws IOException, InterruptedException {
     // Start the process first, so that its startup is not measured.
     try (ServerProcess fresh = startReplica();
         ReplicationLink replica = new ReplicationLink(fresh.port);
@@ -89,32 +59,17 @@ final class FullSyncRounds implements AutoCloseable {
       if (started == 1) {
         out.println(kind.name() + ": " + writer.note());
       }
-      int first = writer.answered();
-      Steal quietSteal = Steal.now();
-      Thread.sleep(1000L * load.seconds);
-      int quiet = writer.answered();
-      double quietStolen = quietSteal.share();
-      long before = master.residentKib();
-      int begin = writer.answered();
-      long beginNanos = System.nanoTime();
-      Steal syncSteal = Steal.now();
-      replica.follow(master.port);
-      long most = awaitUp(replica);
-      double took = (System.nanoTime() - beginNanos) / 1e9;
-      int end = writer.answered();
-      Round round =
-          new Round(
-              took,
-              writer.percentile(first, quiet, 0.999),
-              writer.percentile(first, quiet, 1),
-              writer.percentile(begin, end, 0.999),
-              writer.percentile(begin, end, 1),
-              (double) (writer.longest(begin, end) - begin) / load.rate,
-              Math.max(0, (double) (most - before) / before),
-              quietStolen,
-              syncSteal.share());
+      Impact round =
+          Impact.measure(
+              master,
+              writer,
+              load.seconds,
+              () -> {
+                replica.follow(master.port);
+                return awaitUp(replica);
+              });
       writer.pause(true);
-      print(round, before, end - begin, check(replica));
+      print(round, check(replica));
       return round;
     } finally {
       control.awaitReplicas(0);
@@ -149,29 +104,23 @@ final class FullSyncRounds implements AutoCloseable {
     return control.call("DBSIZE") + " keys";
   }
 
-  private void print(Round round, long kibBefore, int writes, String found) {
-    String disturbed =
-        String.format(
-            Locale.ROOT,
-            "; not counted: the host took %.1f %% without a sync, %.1f %% during it",
-            100 * round.quietStolen,
-            100 * round.syncStolen);
+  private void print(Impact round, String found) {
     out.printf(
         Locale.ROOT,
         "%-5s full sync %.2f s, p99.9 without %.2f ms (max %.2f ms), during %.2f ms (max %.2f ms"
             + " after %.2f s), %d writes, memory %d MB + %.1f %%, the replica has %s%s%n",
         kind.name(),
-        round.took,
-        round.quiet999,
-        round.quietMax,
-        round.sync999,
-        round.syncMax,
-        round.syncMaxAt,
-        writes,
-        kibBefore >> 10,
-        100 * round.growth,
+        round.seconds(),
+        round.quiet999(),
+        round.quietMax(),
+        round.busy999(),
+        round.busyMax(),
+        (double) round.slowestWrite() / load.rate,
+        round.writes(),
+        round.kibBefore() >> 10,
+        100 * round.growth(),
         found,
-        round.isCalm() ? "" : disturbed);
+        round.stealNote("sync"));
   }
 
   /** Attaches several replicas at once, without write load. */

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.Figures;
 import io.sentinelha.group.Await;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -108,17 +109,11 @@ final class LagProbe implements AutoCloseable {
     if (failure.isPresent()) {
       throw new IOException("the lag could not be measured", failure.get());
     }
-    double[] lags = new double[written];
-    for (int i = 0; i < lags.length; i++) {
-      lags[i] = Math.max(0, seen[i + 1] - acknowledged[i + 1]) / 1e6;
-    }
+    long[] lags = new long[written];
+    Arrays.setAll(lags, i -> Math.max(0, seen[i + 1] - acknowledged[i + 1]));
     Arrays.sort(lags);
-    return new Lag(at(lags, 0.5), at(lags, 0.99), at(lags, 1));
-  }
-
-  private static double at(double[] sorted, double share) {
-    int index = (int) Math.ceil(share * sorted.length) - 1;
-    return sorted.length == 0 ? Double.NaN : sorted[Math.max(0, index)];
+    return new Lag(
+        Figures.percentile(lags, 0.5), Figures.percentile(lags, 0.99), Figures.percentile(lags, 1));
   }
 
   @Override

@@ -4,51 +4,31 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Generates load with redis-benchmark, as a neutral client for both servers. */
-final class LoadGenerator {
+record LoadGenerator(int clients, int valueBytes, int keys) {
 
-  /**
-   * One measurement.
-   *
-   * @param rate requests per second
-   * @param p50 milliseconds that half of the requests did not exceed
-   */
+  private static final int MIN_REQUESTS = 20_000;
+
+  /** Requests per second, and latency percentiles in milliseconds. */
   record Result(double rate, double p50, double p99) {}
 
-  private final int clients;
-  private final int valueBytes;
-  private final int keys;
-
-  LoadGenerator(int clients, int valueBytes, int keys) {
-    this.clients = clients;
-    this.valueBytes = valueBytes;
-    this.keys = keys;
+  /** Warms a server up, and returns the number of requests that takes about so many seconds. */
+  long calibrate(int port, String test, int pipeline, double seconds) throws IOException {
+    long requests = MIN_REQUESTS;
+    for (int i = 0; i < 3; i++) {
+      requests =
+          Math.max(MIN_REQUESTS, (long) (run(port, test, pipeline, requests).rate * seconds));
+    }
+    return requests;
   }
 
   /** Runs one redis-benchmark test, such as {@code set} or {@code mset}. */
   Result run(int port, String test, int pipeline, long requests) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                "redis-benchmark",
-                "-p",
-                Integer.toString(port),
-                "-t",
-                test,
-                "-c",
-                Integer.toString(clients),
-                "-d",
-                Integer.toString(valueBytes),
-                "-P",
-                Integer.toString(pipeline),
-                "-n",
-                Long.toString(requests),
-                "-r",
-                Integer.toString(keys),
-                "--csv"));
+    String[] command =
+        "redis-benchmark -p %s -t %s -c %s -d %s -P %s -n %s -r %s --csv"
+            .formatted(port, test, clients, valueBytes, pipeline, requests, keys)
+            .split(" ");
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     try (BufferedReader in =

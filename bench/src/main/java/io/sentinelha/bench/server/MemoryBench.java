@@ -13,6 +13,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.DoubleStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Benchmarks memory use and latency while values are overwritten with different lengths. */
@@ -41,8 +42,7 @@ public final class MemoryBench implements Callable<Integer> {
   @Option(names = "--seconds", description = "Duration of overwriting, per server.")
   private int seconds = 120;
 
-  @Option(names = "--ours", description = "The bundled server's command line.")
-  private String program = "bin/sentinel server";
+  @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
 
   @Option(names = "--only-ours", description = "Skip redis-server.")
   private boolean onlyOurs;
@@ -51,7 +51,7 @@ public final class MemoryBench implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     Path folder = RunFolders.create("memory-bench");
     System.out.println("       fresh B/value  most MiB    writes/s  PING p99 ms  longest ms");
-    Result ours = measure(ServerKind.ours(program), folder);
+    Result ours = measure(bundled.kind(), folder);
     print("ours", ours);
     if (!onlyOurs) {
       Result redis = measure(ServerKind.redis(), folder);

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Benchmarks a master's throughput with replicas attached, and their lag. */
@@ -24,9 +24,6 @@ import picocli.CommandLine.Option;
           + " throughput with sync-reads yes."
     })
 public final class ReplicationBench implements Callable<Integer> {
-
-  private static final int KEYS = 100_000;
-  private static final int FEWEST_REQUESTS = 20_000;
 
   @Option(names = "--rounds", description = "Rounds of each server (default ${DEFAULT-VALUE}).")
   private int rounds = 5;
@@ -44,29 +41,24 @@ public final class ReplicationBench implements Callable<Integer> {
   private int value = 64;
 
   @Option(names = "--keys", description = "Keys that are written (default ${DEFAULT-VALUE}).")
-  private int keys = KEYS;
+  private int keys = 100_000;
 
   @Option(
       names = "--seconds",
       description = "About how long one run takes (default ${DEFAULT-VALUE}).")
   private double seconds = 5;
 
-  @Option(
-      names = "--ours",
-      description = "The command line of our server (default ${DEFAULT-VALUE}).")
-  private String ours = "bin/sentinel server";
+  @Mixin private ServerKind.Bundled ours = new ServerKind.Bundled();
 
   private final PrintStream out = System.out;
 
   /** One run, and the lag of a replica during it. */
   private record Run(double rate, double p99, LagProbe.Lag lag) {}
 
-  ReplicationBench() {}
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path folder = RunFolders.create("replication-bench");
-    try (ReplicatedServer mine = ReplicatedServer.start(ServerKind.ours(ours), replicas, folder);
+    try (ReplicatedServer mine = ReplicatedServer.start(ours.kind(), replicas, folder);
         ReplicatedServer redis = ReplicatedServer.start(ServerKind.redis(), replicas, folder)) {
       measure(mine, redis);
     }
@@ -76,7 +68,10 @@ public final class ReplicationBench implements Callable<Integer> {
   private void measure(ReplicatedServer mine, ReplicatedServer redis)
       throws IOException, InterruptedException {
     LoadGenerator load = new LoadGenerator(clients, value, keys);
-    long requests = warmUp(load, mine, redis);
+    long requests = load.calibrate(mine.port(), "set", pipeline, seconds);
+    mine.awaitReplicas();
+    load.run(redis.port(), "set", pipeline, requests / 2);
+    redis.awaitReplicas();
     List<Run> asynchronous = new ArrayList<>();
     List<Run> theirs = new ArrayList<>();
     List<Run> synchronous = new ArrayList<>();
@@ -87,18 +82,18 @@ public final class ReplicationBench implements Callable<Integer> {
       synchronous.add(run("ours, sync-replicas 1", load, mine, requests));
       mine.atMaster("CONFIG", "SET", "sync-replicas", "0");
     }
-    double rate = median(asynchronous, Run::rate);
+    double rate = Figures.median(asynchronous, Run::rate);
     out.printf(
         Locale.ROOT,
         "%nmedians of SET, pipeline %d, %d replicas: ours %.0f/s, redis %.0f/s, ratio %.2f%n",
         pipeline,
         replicas,
         rate,
-        median(theirs, Run::rate),
-        rate / median(theirs, Run::rate));
+        Figures.median(theirs, Run::rate),
+        rate / Figures.median(theirs, Run::rate));
     lag("ours", asynchronous);
     lag("redis", theirs);
-    double confirmed = median(synchronous, Run::rate);
+    double confirmed = Figures.median(synchronous, Run::rate);
     out.printf(
         Locale.ROOT,
         "sync-replicas 1: ours %.0f/s, of its own without %.2f%n",
@@ -122,28 +117,14 @@ public final class ReplicationBench implements Callable<Integer> {
       linearizable.add(load.run(mine.port(), "get", pipeline, requests));
       mine.atMaster("CONFIG", "SET", "sync-replicas", "0", "sync-reads", "no");
     }
-    double plainRate = Figures.of(plain, LoadGenerator.Result::rate).median();
-    double rate = Figures.of(linearizable, LoadGenerator.Result::rate).median();
+    double plainRate = Figures.median(plain, LoadGenerator.Result::rate);
+    double rate = Figures.median(linearizable, LoadGenerator.Result::rate);
     out.printf(
         Locale.ROOT,
         "sync-reads yes: GET %.0f/s, plain GET %.0f/s, ratio %.2f%n",
         rate,
         plainRate,
         rate / plainRate);
-  }
-
-  /** Returns how many requests a run of the wished length has. */
-  private long warmUp(LoadGenerator load, ReplicatedServer mine, ReplicatedServer redis)
-      throws IOException {
-    long requests = FEWEST_REQUESTS;
-    for (int i = 0; i < 3; i++) {
-      LoadGenerator.Result one = load.run(mine.port(), "set", pipeline, requests);
-      requests = Math.max(FEWEST_REQUESTS, (long) (one.rate() * seconds));
-    }
-    mine.awaitReplicas();
-    load.run(redis.port(), "set", pipeline, requests / 2);
-    redis.awaitReplicas();
-    return requests;
   }
 
   private Run run(String name, LoadGenerator load, ReplicatedServer servers, long requests)
@@ -171,12 +152,8 @@ public final class ReplicationBench implements Callable<Integer> {
         Locale.ROOT,
         "lag of a replica, %s: median of p50 %.1f ms, of p99 %.1f ms; longest %.1f ms%n",
         name,
-        median(runs, run -> run.lag.p50()),
-        median(runs, run -> run.lag.p99()),
+        Figures.median(runs, run -> run.lag.p50()),
+        Figures.median(runs, run -> run.lag.p99()),
         runs.stream().mapToDouble(run -> run.lag.max()).max().orElse(Double.NaN));
-  }
-
-  private static double median(List<Run> runs, ToDoubleFunction<Run> figure) {
-    return Figures.of(runs, figure).median();
   }
 }

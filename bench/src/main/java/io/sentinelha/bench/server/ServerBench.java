@@ -1,8 +1,8 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.Figures;
 import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
-import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -67,29 +66,18 @@ public final class ServerBench implements Callable<Integer> {
   private int portOfOurs;
   private int portOfRedis;
 
-  ServerBench() {}
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path folder = RunFolders.create("server-bench");
-    try (ServerProcess ours = ours(folder);
-        ServerProcess redis = redis(folder)) {
+    String launcher = root.toAbsolutePath().resolve("bin/sentinel").toString();
+    ServerKind bundled = new ServerKind("ours", List.of(launcher, "server"));
+    try (ServerProcess ours = bundled.start(folder, "master");
+        ServerProcess redis = ServerKind.redis().start(folder, "master")) {
       portOfOurs = ours.port;
       portOfRedis = redis.port;
-      awaitBoth();
       if (!tests.isEmpty()) {
-        out.printf(
-            "%-6s %3s | %10s %10s %6s | %8s %8s | %8s %8s %6s%n",
-            "test",
-            "P",
-            "ours/s",
-            "redis/s",
-            "ratio",
-            "p50 ours",
-            "redis",
-            "p99 ours",
-            "redis",
-            "ratio");
+        out.println(
+            "test     P |     ours/s    redis/s  ratio | p50 ours    redis | p99 ours    redis  ratio");
       }
       for (int pipeline : pipelines) {
         for (String test : tests) {
@@ -103,33 +91,9 @@ public final class ServerBench implements Callable<Integer> {
     return 0;
   }
 
-  private ServerProcess ours(Path folder) throws IOException {
-    int port = Ports.free(1).get(0);
-    String launcher = root.toAbsolutePath().resolve("bin/sentinel").toString();
-    List<String> command =
-        List.of(launcher, "server", "--port", Integer.toString(port), "--save", "");
-    return ServerProcess.start(command, folder.resolve("ours"), "ours", port);
-  }
-
-  private static ServerProcess redis(Path folder) throws IOException {
-    int port = Ports.free(1).get(0);
-    List<String> command = List.of("redis-server", "--port", Integer.toString(port), "--save", "");
-    return ServerProcess.start(command, folder.resolve("redis"), "redis", port);
-  }
-
-  private void awaitBoth() {
-    Await.ready(portOfOurs);
-    Await.ready(portOfRedis);
-  }
-
   private void measure(String test, int pipeline) throws IOException, InterruptedException {
     LoadGenerator load = new LoadGenerator(clients, value, KEYS);
-    // The first runs warm both up and tell how many requests a run of the wished length has.
-    long requests = 20_000;
-    for (int i = 0; i < 3; i++) {
-      LoadGenerator.Result one = load.run(portOfOurs, test, pipeline, requests);
-      requests = Math.max(20_000, (long) (one.rate() * seconds));
-    }
+    long requests = load.calibrate(portOfOurs, test, pipeline, seconds);
     load.run(portOfRedis, test, pipeline, requests / 2);
     List<LoadGenerator.Result> ours = new ArrayList<>();
     List<LoadGenerator.Result> redis = new ArrayList<>();
@@ -142,10 +106,10 @@ public final class ServerBench implements Callable<Integer> {
       ours.add(load.run(portOfOurs, test, pipeline, requests));
       redis.add(load.run(portOfRedis, test, pipeline, requests));
     }
-    double rateOurs = median(ours, LoadGenerator.Result::rate);
-    double rateRedis = median(redis, LoadGenerator.Result::rate);
-    double p99Ours = median(ours, LoadGenerator.Result::p99);
-    double p99Redis = median(redis, LoadGenerator.Result::p99);
+    double rateOurs = Figures.median(ours, LoadGenerator.Result::rate);
+    double rateRedis = Figures.median(redis, LoadGenerator.Result::rate);
+    double p99Ours = Figures.median(ours, LoadGenerator.Result::p99);
+    double p99Redis = Figures.median(redis, LoadGenerator.Result::p99);
     out.printf(
         Locale.ROOT,
         "%-6s %3d | %10.0f %10.0f %6.2f | %8.3f %8.3f | %8.3f %8.3f %6.2f%n",
@@ -154,8 +118,8 @@ public final class ServerBench implements Callable<Integer> {
         rateOurs,
         rateRedis,
         rateOurs / rateRedis,
-        median(ours, LoadGenerator.Result::p50),
-        median(redis, LoadGenerator.Result::p50),
+        Figures.median(ours, LoadGenerator.Result::p50),
+        Figures.median(redis, LoadGenerator.Result::p50),
         p99Ours,
         p99Redis,
         p99Ours / p99Redis);
@@ -167,12 +131,6 @@ public final class ServerBench implements Callable<Integer> {
         client.call("FLUSHALL");
       }
     }
-  }
-
-  private static double median(
-      List<LoadGenerator.Result> results, ToDoubleFunction<LoadGenerator.Result> figure) {
-    double[] sorted = results.stream().mapToDouble(figure).sorted().toArray();
-    return sorted[sorted.length / 2];
   }
 
   private void memory(ServerProcess ours, ServerProcess redis)
@@ -194,9 +152,9 @@ public final class ServerBench implements Callable<Integer> {
   private double bytesPerKey(ServerProcess server) throws IOException, InterruptedException {
     server.terminate(20);
     server.restart();
-    awaitBoth();
+    Await.ready(server.port);
     long empty = server.residentKib();
-    FillKeys.fill(server.port, memoryKeys);
+    ChangingWrites.fill(server.port, memoryKeys, 100);
     Thread.sleep(2_000);
     return 1024.0 * (server.residentKib() - empty) / memoryKeys;
   }

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.server;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
 import io.sentinelha.group.ServerProcess;
@@ -7,21 +8,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Option;
 
 /** A data server to benchmark: its name in the output, and its command line. */
 record ServerKind(String name, List<String> program) {
 
-  /**
-   * The bundled server.
-   *
-   * @param command its command line; a relative program is one of the current folder
-   */
-  static ServerKind ours(String command) {
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    String first = words.get(0);
-    // The server runs in a folder of its own, so a relative program must be made absolute.
-    words.set(0, first.indexOf('/') > 0 ? Path.of(first).toAbsolutePath().toString() : first);
-    return new ServerKind("ours", List.copyOf(words));
+  /** The --ours option, which gives the bundled server's command line. */
+  static final class Bundled {
+    @Option(names = "--ours", description = "The bundled server's command (${DEFAULT-VALUE}).")
+    private String command = "bin/sentinel server";
+
+    ServerKind kind() {
+      return new ServerKind("ours", RunFolders.command(command));
+    }
   }
 
   static ServerKind redis() {

@@ -2,6 +2,7 @@ package io.sentinelha.bench.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.sentinelha.bench.figure.Figures;
 import io.sentinelha.group.Await;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,11 +54,6 @@ final class SteadyWriter implements AutoCloseable {
   /** False if the sender or the receiver was denied real-time priority. */
   private volatile boolean realTime = true;
 
-  /** Writes values of 100 bytes. */
-  SteadyWriter(int port, int keys, int perSecond) throws IOException {
-    this(port, keys, perSecond, 100);
-  }
-
   /** Starts writing immediately. Values must have at least 10 bytes. */
   SteadyWriter(int port, int keys, int perSecond, int valueBytes) throws IOException {
     long ticks = 1_000_000_000L / TICK_NANOS;
@@ -108,8 +104,7 @@ final class SteadyWriter implements AutoCloseable {
   double percentile(int from, int to, double share) {
     long[] sorted = Arrays.copyOfRange(times, from, to);
     Arrays.sort(sorted);
-    int index = (int) Math.ceil(share * sorted.length) - 1;
-    return sorted.length == 0 ? Double.NaN : sorted[Math.max(0, index)] / 1e6;
+    return Figures.percentile(sorted, share);
   }
 
   /** Returns the index of the slowest request in a range, or {@code from} if it is empty. */

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Benchmarks startup time and memory with a large ACL file. */
@@ -35,8 +36,7 @@ public final class UsersBench implements Callable<Integer> {
   @Option(names = "--rounds", converter = Positive.class, description = "Starts of each server.")
   private int rounds = 7;
 
-  @Option(names = "--ours", description = "The bundled server's command line.")
-  private String program = "bin/sentinel server";
+  @Mixin private ServerKind.Bundled bundled = new ServerKind.Bundled();
 
   @Override
   public Integer call() throws IOException {
@@ -47,7 +47,7 @@ public final class UsersBench implements Callable<Integer> {
     List<Start> redis = new ArrayList<>();
     for (int i = 1; i <= rounds; i++) {
       System.err.printf("round %d of %d%n", i, rounds);
-      ours.add(start(ServerKind.ours(program), folder, file));
+      ours.add(start(bundled.kind(), folder, file));
       redis.add(start(ServerKind.redis(), folder, file));
     }
     Files.delete(file);
@@ -70,8 +70,8 @@ public final class UsersBench implements Callable<Integer> {
 
   private static void print(
       String what, List<Start> ours, List<Start> redis, ToDoubleFunction<Start> figure) {
-    double mine = Figures.of(ours, figure).median();
-    double theirs = Figures.of(redis, figure).median();
+    double mine = Figures.median(ours, figure);
+    double theirs = Figures.median(redis, figure);
     System.out.printf(Locale.ROOT, "%-17s %8.0f %8.0f %6.2f%n", what, mine, theirs, mine / theirs);
   }
 }

@@ -1,5 +1,6 @@
 package io.sentinelha.bench.supervisor;
 
+import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.ProcessGroup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,15 +27,11 @@ final class Contenders {
 
   private Contenders() {}
 
-  static boolean isRedis(String name) {
-    return name.equals(REDIS);
-  }
-
   /** Returns a contender's command. In {@code ours}, {@code {conf}} is the configuration file. */
   static List<String> command(String name, String ours) {
-    return isRedis(name)
+    return name.equals(REDIS)
         ? List.of("redis-server", "{conf}", "--sentinel")
-        : List.of(absolute(ours).split(" "));
+        : RunFolders.command(ours);
   }
 
   static List<String> command(String name, String ours, Path conf) {
@@ -48,30 +45,15 @@ final class Contenders {
 
   /** Returns the commands of a group's data nodes; {@code ours} runs the bundled server. */
   static List<List<String>> servers(Servers servers, String ours) {
-    List<String> bundled = List.of(absolute(ours).split(" "));
+    List<String> bundled = RunFolders.command(ours);
     return switch (servers) {
       case REDIS -> ProcessGroup.REDIS_SERVERS;
       case OURS -> Collections.nCopies(ProcessGroup.NODES, bundled);
-      case MIXED -> {
-        List<List<String>> all = new ArrayList<>(ProcessGroup.REDIS_SERVERS);
-        for (int i = 0; i < ProcessGroup.NODES; i += 2) {
-          all.set(i, bundled);
-        }
-        yield List.copyOf(all);
-      }
+      case MIXED -> List.of(bundled, ProcessGroup.REDIS_SERVERS.get(1), bundled);
     };
   }
 
   static Path recording(Path conf) {
     return conf.resolveSibling("recording");
-  }
-
-  /** The supervisor runs in a folder of its own, so a relative program must be made absolute. */
-  private static String absolute(String command) {
-    int blank = command.indexOf(' ');
-    String program = blank < 0 ? command : command.substring(0, blank);
-    return program.indexOf('/') > 0
-        ? Path.of(program).toAbsolutePath() + command.substring(program.length())
-        : command;
   }
 }

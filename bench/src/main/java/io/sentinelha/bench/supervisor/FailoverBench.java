@@ -76,13 +76,8 @@ public final class FailoverBench implements Callable<Integer> {
   }
 
   private List<String> linesOfOurs() {
-    return refusedDownAfter > 0
-        ? List.of(
-            "sentinel connection-refused-down-after-milliseconds "
-                + ProcessGroup.NAME
-                + " "
-                + refusedDownAfter)
-        : List.of();
+    String setting = "sentinel connection-refused-down-after-milliseconds " + ProcessGroup.NAME;
+    return refusedDownAfter > 0 ? List.of(setting + " " + refusedDownAfter) : List.of();
   }
 
   /**
@@ -151,11 +146,8 @@ public final class FailoverBench implements Callable<Integer> {
 
     private long configEpoch() throws IOException {
       try (RespClient client = group.supervisorAt(group.supervisors().get(0).port)) {
-        List<String> fields =
-            RespClient.elements(client.call("SENTINEL", "master", ProcessGroup.NAME)).stream()
-                .map(RespClient::text)
-                .toList();
-        return Long.parseLong(fields.get(fields.indexOf("config-epoch") + 1));
+        var master = RespClient.toMap(client.call("SENTINEL", "master", ProcessGroup.NAME));
+        return Long.parseLong(master.getOrDefault("config-epoch", ""));
       }
     }
 

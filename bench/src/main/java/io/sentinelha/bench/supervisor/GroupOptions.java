@@ -107,9 +107,6 @@ final class GroupOptions {
 
   /** Parses the values of --data. */
   static final class DataNodes implements ITypeConverter<Contenders.Servers> {
-
-    DataNodes() {}
-
     @Override
     public Contenders.Servers convert(String value) {
       return switch (value.toLowerCase(Locale.ROOT)) {

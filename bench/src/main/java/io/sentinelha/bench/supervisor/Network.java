@@ -88,19 +88,8 @@ public final class Network {
   }
 
   private void connect(Host host) throws IOException, InterruptedException {
-    ip(
-        "link",
-        "add",
-        host.port,
-        "netns",
-        middle,
-        "type",
-        "veth",
-        "peer",
-        "name",
-        "eth0",
-        "netns",
-        host.namespace);
+    String link = "link add %s netns %s type veth peer name eth0 netns %s";
+    ip(link.formatted(host.port, middle, host.namespace).split(" "));
     in(host.namespace, "address", "add", host.inside + "/24", "dev", "eth0");
     in(host.namespace, "link", "set", "eth0", "up");
     inMiddle("link", "set", host.port, "master", TOGETHER, "up");

@@ -8,6 +8,7 @@ import io.sentinelha.bench.supervisor.GroupOptions.Contender;
 import io.sentinelha.bench.supervisor.Network.Host;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.ProcessGroup;
+import io.sentinelha.group.SentinelWriter;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -118,8 +119,6 @@ public final class PartitionBench implements Callable<Integer> {
       names = "--our-server",
       description = "Command line of the bundled server (${DEFAULT-VALUE}).")
   private String ourServer = "bin/sentinel server {conf}";
-
-  PartitionBench() {}
 
   /** The writes acknowledged on one side, and how many of them the final master lacks. */
   record Account(long acknowledged, long lost) {}
@@ -259,7 +258,7 @@ public final class PartitionBench implements Callable<Integer> {
       long end =
           near.stream()
               .flatMap(w -> w.acknowledged().stream())
-              .mapToLong(SideWriter.Write::nanos)
+              .mapToLong(SentinelWriter.Acknowledged::nanos)
               .max()
               .orElse(cut);
       return new Round(

@@ -45,8 +45,6 @@ final class PlannedFailover {
               + " redis-sentinel always gets FAILOVER.")
   private Order order;
 
-  PlannedFailover() {}
-
   String command(Contender contender) {
     return "SENTINEL " + (contender == Contender.REDIS ? Order.FAILOVER : order);
   }

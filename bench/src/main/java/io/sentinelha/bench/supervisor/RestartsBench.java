@@ -58,8 +58,6 @@ public final class RestartsBench implements Callable<Integer> {
           "Stop the master with SIGTERM only; the bundled server then requests a switchover itself.")
   private boolean signalOnly;
 
-  RestartsBench() {}
-
   /**
    * One rolling restart: the longest pause in milliseconds during each of {@link #STEPS}, the
    * acknowledged and lost writes, and the clients' errors.

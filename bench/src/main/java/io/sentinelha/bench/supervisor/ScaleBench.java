@@ -1,7 +1,7 @@
 package io.sentinelha.bench.supervisor;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.bench.figure.RunFolders;
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -15,7 +15,6 @@ import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -72,19 +71,6 @@ public final class ScaleBench implements Callable<Integer> {
       description = "Command line of our supervisor (${DEFAULT-VALUE}).")
   private String ours;
 
-  /**
-   * What one contender cost; memory in KiB, processor time in percent of one core, recorded bytes a
-   * second.
-   */
-  private record Cost(
-      String contender,
-      long readyMillis,
-      double cpu,
-      long memory,
-      double requests,
-      long recorded,
-      int alarms) {}
-
   @Override
   public Integer call() throws IOException, ListenException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
@@ -98,16 +84,16 @@ public final class ScaleBench implements Callable<Integer> {
     try (FakePrimaries fakes = FakePrimaries.start(primaries)) {
       for (String contender : contenders) {
         round++;
-        Cost cost = measure(contender, fakes, folder.resolve(contender + round));
-        out.println(json(cost));
+        ObjectNode cost = measure(contender, fakes, folder.resolve(contender + round));
+        out.println(cost);
         out.flush();
-        calm &= cost.alarms == 0;
+        calm &= cost.path("false_alarms").asInt() == 0;
       }
     }
     return calm ? 0 : 1;
   }
 
-  private Cost measure(String contender, FakePrimaries fakes, Path folder)
+  private ObjectNode measure(String contender, FakePrimaries fakes, Path folder)
       throws IOException, InterruptedException {
     int port = Ports.free(1).get(0);
     Path conf = configure(folder, port, fakes.ports());
@@ -124,14 +110,15 @@ public final class ScaleBench implements Callable<Integer> {
       long from = System.nanoTime();
       int alarms = early + alarms(port, seconds * 1_000);
       double window = (System.nanoTime() - from) / 1e9;
-      return new Cost(
-          contender,
-          ready,
-          hundredths((supervisor.cpuMillis() - cpu) / 10.0 / window),
-          supervisor.residentKib(),
-          hundredths((fakes.requests() - requests) / window),
-          Math.round((size(Contenders.recording(conf)) - recorded) / window),
-          alarms);
+      ObjectNode cost = JsonNodeFactory.instance.objectNode();
+      cost.put("contender", contender);
+      cost.put("ready_ms", ready);
+      cost.put("cpu_percent_of_a_core", hundredths((supervisor.cpuMillis() - cpu) / 10.0 / window));
+      cost.put("resident_kib", supervisor.residentKib());
+      cost.put("requests_per_second", hundredths((fakes.requests() - requests) / window));
+      long written = size(Contenders.recording(conf)) - recorded;
+      cost.put("recorded_bytes_per_second", Math.round(written / window));
+      return cost.put("false_alarms", alarms);
     }
   }
 
@@ -205,17 +192,5 @@ public final class ScaleBench implements Callable<Integer> {
         }
       }
     }
-  }
-
-  private static String json(Cost cost) throws JsonProcessingException {
-    Map<String, Object> line = new LinkedHashMap<>();
-    line.put("contender", cost.contender);
-    line.put("ready_ms", cost.readyMillis);
-    line.put("cpu_percent_of_a_core", cost.cpu);
-    line.put("resident_kib", cost.memory);
-    line.put("requests_per_second", cost.requests);
-    line.put("recorded_bytes_per_second", cost.recorded);
-    line.put("false_alarms", cost.alarms);
-    return new ObjectMapper().writeValueAsString(line);
   }
 }

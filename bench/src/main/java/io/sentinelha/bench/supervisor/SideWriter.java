@@ -1,6 +1,8 @@
 package io.sentinelha.bench.supervisor;
 
 import io.sentinelha.bench.supervisor.Network.Host;
+import io.sentinelha.group.SentinelWriter;
+import io.sentinelha.group.SentinelWriter.Acknowledged;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
@@ -25,19 +27,13 @@ final class SideWriter implements AutoCloseable {
     boolean reaches(Host host);
   }
 
-  /** A write that was acknowledged. */
-  record Write(long sequence, long nanos) {}
-
   private static final long PAUSE_NANOS = 10_000_000;
   private static final int CONNECT_MILLIS = 500;
   private static final int LOOK_MILLIS = 50;
 
-  /** Keys that are asked for at once. */
-  private static final int ASKED = 1_000;
-
   private final Side side;
   private final String prefix;
-  private final List<Write> acknowledged = new ArrayList<>();
+  private final List<Acknowledged> acknowledged = new ArrayList<>();
   private final Thread thread = new Thread(this::run, "writer");
   private volatile boolean stopped;
   private long sequence;
@@ -71,14 +67,14 @@ final class SideWriter implements AutoCloseable {
         new RespClient(host.outside(), PartitionedGroup.SERVER_PORT, CONNECT_MILLIS)) {
       while (!stopped && side.reaches(host)) {
         sequence++;
-        client.send("SET", key(sequence), Long.toString(sequence));
+        client.send("SET", prefix + ":" + sequence, Long.toString(sequence));
         String reply = RespClient.text(answer(client, host));
         if (!side.reaches(host)) {
           return; // The partition would have dropped this reply.
         }
         if (reply.equals("OK")) {
           synchronized (acknowledged) {
-            acknowledged.add(new Write(sequence, System.nanoTime()));
+            acknowledged.add(new Acknowledged(sequence, System.nanoTime(), client.port));
           }
         } else {
           LockSupport.parkNanos(PAUSE_NANOS);
@@ -102,12 +98,7 @@ final class SideWriter implements AutoCloseable {
     }
   }
 
-  private String key(long number) {
-    return prefix + ":" + number;
-  }
-
-  /** All writes acknowledged so far. */
-  List<Write> acknowledged() {
+  List<Acknowledged> acknowledged() {
     synchronized (acknowledged) {
       return List.copyOf(acknowledged);
     }
@@ -119,27 +110,8 @@ final class SideWriter implements AutoCloseable {
     }
   }
 
-  /** The acknowledged writes that a server does not have, in their order. */
-  List<Write> missingOn(RespClient server) throws IOException {
-    List<Write> missing = new ArrayList<>();
-    List<Write> all = acknowledged();
-    for (int from = 0; from < all.size(); from += ASKED) {
-      List<Write> part = all.subList(from, Math.min(all.size(), from + ASKED));
-      List<String> words = new ArrayList<>(List.of("MGET"));
-      part.forEach(write -> words.add(key(write.sequence)));
-      server.send(words.toArray(String[]::new));
-      RespValue reply = server.receive(10_000);
-      List<RespValue> values = RespClient.elements(reply);
-      if (values.size() != part.size()) {
-        throw new IOException("no word on what it has: " + RespClient.text(reply));
-      }
-      for (int i = 0; i < part.size(); i++) {
-        if (!RespClient.text(values.get(i)).equals(Long.toString(part.get(i).sequence))) {
-          missing.add(part.get(i));
-        }
-      }
-    }
-    return missing;
+  List<Acknowledged> missingOn(RespClient server) throws IOException {
+    return SentinelWriter.missing(server, prefix, acknowledged());
   }
 
   @Override

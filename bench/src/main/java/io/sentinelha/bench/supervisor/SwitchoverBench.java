@@ -51,8 +51,6 @@ public final class SwitchoverBench implements Callable<Integer> {
               + " the last client has moved (${DEFAULT-VALUE}).")
   private int writes = 50_000;
 
-  SwitchoverBench() {}
-
   /**
    * One planned failover. Times are in milliseconds.
    *
