@@ -4,8 +4,6 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.sentinelha.core.engine.Account;
 import io.sentinelha.core.engine.Account.Outcome;
 import io.sentinelha.core.engine.Account.Phase;
@@ -103,16 +101,12 @@ final class FailoverMeters {
   GaugeSnapshot lastSwitches(Set<String> watched) {
     switches.keySet().retainAll(watched);
     GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("sentinelha_last_switch_timestamp_seconds")
-            .help("Time at which this supervisor last saw the master change");
+        Gauges.named(
+            "sentinelha_last_switch_timestamp_seconds",
+            "Time at which this supervisor last saw the master change");
     switches.forEach(
         (name, last) ->
-            gauge.dataPoint(
-                GaugeDataPointSnapshot.builder()
-                    .labels(Labels.of("master_name", name, "trigger", last.trigger))
-                    .value(last.timeMillis / 1e3)
-                    .build()));
+            Gauges.add(gauge, last.timeMillis / 1e3, "master_name", name, "trigger", last.trigger));
     return gauge.build();
   }
 

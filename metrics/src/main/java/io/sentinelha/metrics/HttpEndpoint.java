@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -86,14 +87,11 @@ public final class HttpEndpoint implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    ChannelPipeline pipeline = channel.pipeline();
                     address
                         .tls()
-                        .ifPresent(
-                            tls ->
-                                channel.pipeline().addLast(tls.get().newHandler(channel.alloc())));
-                    channel
-                        .pipeline()
-                        .addLast(codec(bounds), new HttpConnection(pages, bounds, connections));
+                        .ifPresent(tls -> pipeline.addLast(tls.get().newHandler(channel.alloc())));
+                    pipeline.addLast(codec(bounds), new HttpConnection(pages, bounds, connections));
                   }
                 })
             .bind(new InetSocketAddress(host, port))

@@ -1,8 +1,6 @@
 package io.sentinelha.metrics;
 
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.sentinelha.core.engine.Account.Loss;
 import io.sentinelha.core.engine.Account.Loss.Certainty;
@@ -23,41 +21,30 @@ final class LossGauges {
 
   static void add(List<PrimaryView> primaries, List<MetricSnapshot> all) {
     GaugeSnapshot.Builder bytes =
-        GaugeSnapshot.builder()
-            .name("sentinelha_last_loss_bytes")
-            .help("Bytes of writes known to be lost in the last failover or restart");
+        Gauges.named(
+            "sentinelha_last_loss_bytes",
+            "Bytes of writes known to be lost in the last failover or restart");
     GaugeSnapshot.Builder unknown =
-        GaugeSnapshot.builder()
-            .name("sentinelha_last_loss_unknown")
-            .help("1 if it is unknown whether the last failover or restart lost writes");
+        Gauges.named(
+            "sentinelha_last_loss_unknown",
+            "1 if it is unknown whether the last failover or restart lost writes");
     GaugeSnapshot.Builder window =
-        GaugeSnapshot.builder()
-            .name("sentinelha_last_loss_window_seconds")
-            .help("Length of the period in which the possibly lost writes were accepted");
+        Gauges.named(
+            "sentinelha_last_loss_window_seconds",
+            "Length of the period in which the possibly lost writes were accepted");
     for (PrimaryView primary : primaries) {
       if (primary.lastLoss().isPresent()) {
         Loss loss = primary.lastLoss().get();
         String name = primary.name();
         String certainty = loss.certainty().name().toLowerCase(Locale.ROOT).replace('_', '-');
         loss.bytes()
-            .ifPresent(
-                count ->
-                    bytes.dataPoint(
-                        point(Labels.of(MASTER, name, "certainty", certainty), (double) count)));
-        unknown.dataPoint(
-            point(Labels.of(MASTER, name), loss.certainty() == Certainty.UNKNOWN ? 1 : 0));
-        loss.window()
-            .ifPresent(
-                millis ->
-                    window.dataPoint(point(Labels.of(MASTER, name), millis / MILLIS_PER_SECOND)));
+            .ifPresent(n -> Gauges.add(bytes, (double) n, MASTER, name, "certainty", certainty));
+        Gauges.add(unknown, loss.certainty() == Certainty.UNKNOWN ? 1 : 0, MASTER, name);
+        loss.window().ifPresent(ms -> Gauges.add(window, ms / MILLIS_PER_SECOND, MASTER, name));
       }
     }
     all.add(bytes.build());
     all.add(unknown.build());
     all.add(window.build());
-  }
-
-  private static GaugeDataPointSnapshot point(Labels labels, double value) {
-    return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
   }
 }

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * The Prometheus metrics of one supervisor. Label values come from fixed sets, such as event and
@@ -39,28 +40,14 @@ public final class SupervisorMetrics implements SupervisorObserver, AutoCloseabl
   static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
   static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
-  private static final Duration[] COMMAND_BUCKETS = {
-    Duration.ofNanos(50_000),
-    Duration.ofNanos(100_000),
-    Duration.ofNanos(250_000),
-    Duration.ofNanos(500_000),
-    Duration.ofMillis(1),
-    Duration.ofMillis(5),
-    Duration.ofMillis(10),
-    Duration.ofMillis(50),
-    Duration.ofMillis(100)
-  };
-
-  private static final Duration[] SAVE_BUCKETS = {
-    Duration.ofMillis(1),
-    Duration.ofMillis(5),
-    Duration.ofMillis(10),
-    Duration.ofMillis(50),
-    Duration.ofMillis(100),
-    Duration.ofMillis(500),
-    Duration.ofSeconds(1),
-    Duration.ofSeconds(5)
-  };
+  private static final Duration[] COMMAND_BUCKETS =
+      LongStream.of(50, 100, 250, 500, 1_000, 5_000, 10_000, 50_000, 100_000)
+          .mapToObj(micros -> Duration.ofNanos(1_000 * micros))
+          .toArray(Duration[]::new);
+  private static final Duration[] SAVE_BUCKETS =
+      LongStream.of(1, 5, 10, 50, 100, 500, 1_000, 5_000)
+          .mapToObj(Duration::ofMillis)
+          .toArray(Duration[]::new);
 
   /** Registered at 0, so that Prometheus sees their first occurrence as an increase. */
   private static final Set<String> EXPECTED_EVENTS =

@@ -2,7 +2,6 @@ package io.sentinelha.metrics;
 
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.InfoSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Builds gauges from one snapshot of the supervisor per scrape, so they are consistent and a
@@ -27,6 +25,8 @@ import java.util.function.ToDoubleFunction;
 final class ViewCollector implements MultiCollector {
 
   private static final double MILLIS_PER_SECOND = 1_000;
+  private static final String NAME = "master_name";
+  private static final String ADDRESS = "master_address";
 
   private final Supplier<SupervisorView> source;
   private final LongSupplier clock;
@@ -41,250 +41,136 @@ final class ViewCollector implements MultiCollector {
   @Override
   public MetricSnapshots collect() {
     SupervisorView view = source.get();
+    List<PrimaryView> primaries = List.copyOf(view.primaries().values());
     List<MetricSnapshot> all = new ArrayList<>();
     all.add(buildInfo());
-    global(view, all);
-    perPrimary(view, List.copyOf(view.primaries().values()), all);
+    Gauges gauges = new Gauges(primaries, all);
+    global(view, gauges);
+    asInRedisExporter(gauges, clock.getAsLong());
+    own(gauges);
+    labelled(view, primaries, all);
+    LossGauges.add(primaries, all);
     return new MetricSnapshots(all);
   }
 
   private InfoSnapshot buildInfo() {
+    Labels labels = Labels.of("version", version, "jdk", System.getProperty("java.version", ""));
     return InfoSnapshot.builder()
         .name("sentinelha_build")
-        .help("Version of this software and of its Java runtime")
-        .dataPoint(
-            InfoSnapshot.InfoDataPointSnapshot.builder()
-                .labels(
-                    Labels.of("version", version, "jdk", System.getProperty("java.version", "")))
-                .build())
+        .help("Versions of Sentinel HA and the JVM")
+        .dataPoint(InfoSnapshot.InfoDataPointSnapshot.builder().labels(labels).build())
         .build();
   }
 
-  private static void global(SupervisorView view, List<MetricSnapshot> all) {
-    all.add(gauge("redis_up", "1: this supervisor answers", 1));
-    all.add(gauge("redis_sentinel_masters", "Number of watched masters", view.primaries().size()));
-    all.add(
-        gauge(
-            "redis_sentinel_tilt",
-            "1 while the supervisor distrusts its clock and starts nothing",
-            view.tiltSince() >= 0 ? 1 : 0));
-    all.add(
-        gauge(
-            "redis_sentinel_simulate_failure_flags",
-            "Crashes that were ordered for a test",
-            view.simulatedFailures()));
-    all.add(
-        gauge(
-            "sentinelha_current_epoch",
-            "Highest election epoch known",
-            (double) view.currentEpoch().value()));
-    all.add(
-        gauge(
-            "sentinelha_state_unsaved",
-            "1 while state cannot be written to disk",
-            view.savingFails() ? 1 : 0));
-    all.add(
-        gauge(
-            "sentinelha_cluster_members",
-            "Members of the agreed list; 0 when there is none",
-            view.members()));
-    all.add(
-        gauge(
-            "sentinelha_cluster_electorate",
-            "Version of the list in which the voters last changed",
-            (double) view.electorateVersion()));
+  private static void global(SupervisorView view, Gauges gauges) {
+    gauges.single("redis_up", "1 if this supervisor is up", 1);
+    gauges.single("redis_sentinel_masters", "Number of monitored masters", view.primaries().size());
+    gauges.single("redis_sentinel_tilt", "1 while in tilt mode", view.tiltSince() >= 0 ? 1 : 0);
+    gauges.single(
+        "redis_sentinel_simulate_failure_flags",
+        "Flags set with SENTINEL SIMULATE-FAILURE",
+        view.simulatedFailures());
+    gauges.single(
+        "sentinelha_current_epoch", "Highest known epoch", (double) view.currentEpoch().value());
+    gauges.single(
+        "sentinelha_state_unsaved",
+        "1 while the state cannot be saved",
+        view.savingFails() ? 1 : 0);
+    gauges.single("sentinelha_cluster_members", "Cluster members; 0 if none", view.members());
+    gauges.single(
+        "sentinelha_cluster_electorate",
+        "Version of the member list in which the voters last changed",
+        (double) view.electorateVersion());
   }
 
-  private void perPrimary(
+  private static void asInRedisExporter(Gauges gauges, long now) {
+    gauges.byAddress("redis_sentinel_master_slaves", "Known replicas", p -> p.replicas().size());
+    gauges.byAddress(
+        "redis_sentinel_master_ok_slaves",
+        "Replicas that are not down",
+        p -> (double) p.replicas().stream().filter(r -> !r.isDown()).count());
+    gauges.byAddress(
+        "redis_sentinel_master_sentinels",
+        "Known supervisors of the master, including this one",
+        p -> p.peers().size() + 1);
+    gauges.byAddress(
+        "redis_sentinel_master_ok_sentinels",
+        "Supervisors that are not down, including this one",
+        p -> 1.0 + p.peers().stream().filter(peer -> !peer.isDown()).count());
+    gauges.byAddress(
+        "redis_sentinel_master_setting_ckquorum", "Configured quorum", p -> p.settings().quorum());
+    gauges.byAddress(
+        "redis_sentinel_master_setting_failover_timeout",
+        "Configured failover-timeout in milliseconds",
+        p -> (double) p.settings().failoverTimeoutMillis());
+    gauges.byAddress(
+        "redis_sentinel_master_setting_parallel_syncs",
+        "Configured parallel-syncs",
+        p -> p.settings().parallelSyncs());
+    gauges.byAddress(
+        "redis_sentinel_master_setting_down_after_milliseconds",
+        "Configured down-after-milliseconds",
+        p -> (double) p.settings().downAfterMillis());
+    gauges.byAddress(
+        "redis_sentinel_master_config_epoch",
+        "Configuration epoch of the master; increases with each failover",
+        p -> (double) p.configEpoch().value());
+    gauges.byAddress(
+        "redis_sentinel_master_last_ok_ping_reply_seconds",
+        "Time since the master's last valid reply",
+        p -> (now - p.node().link().lastValidReply()) / MILLIS_PER_SECOND);
+  }
+
+  private static void own(Gauges gauges) {
+    gauges.byName(
+        "sentinelha_promotable_replicas",
+        "Replicas eligible for promotion",
+        PrimaryView::promotable);
+    gauges.byName(
+        "sentinelha_failover_in_progress",
+        "1 while this supervisor runs a failover of the master",
+        p -> p.isFailingOver() ? 1 : 0);
+    gauges.byName(
+        "sentinelha_failover_paused",
+        "1 while automatic failover is paused",
+        p -> p.restraint().isPresent() ? 1 : 0);
+    gauges.byName(
+        "sentinelha_guard_unsatisfied",
+        "1 while the master rejects writes because it has too few replicas",
+        p -> p.guardUnsatisfied() ? 1 : 0);
+    gauges.byName(
+        "sentinelha_links_down",
+        "Disconnected data nodes and peers of the master",
+        p ->
+            (p.node().link().connected() ? 0.0 : 1.0)
+                + p.replicas().stream().map(NodeView::link).filter(l -> !l.connected()).count()
+                + p.peers().stream().map(PeerView::link).filter(l -> !l.connected()).count());
+  }
+
+  /** Adds the gauges that have labels of their own. */
+  private static void labelled(
       SupervisorView view, List<PrimaryView> primaries, List<MetricSnapshot> all) {
-    long now = clock.getAsLong();
-    all.add(status(primaries));
-    all.add(quorumStatus(view, primaries));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_slaves",
-            "Known replicas of the master",
-            p -> p.replicas().size()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_ok_slaves",
-            "Replicas that are not down",
-            p -> (double) p.replicas().stream().filter(r -> !r.isDown()).count()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_sentinels",
-            "Known supervisors of the master, this one included",
-            p -> p.peers().size() + 1));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_ok_sentinels",
-            "Supervisors that are not down, this one included",
-            p -> 1.0 + p.peers().stream().filter(peer -> !peer.isDown()).count()));
-    settings(primaries, all);
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_config_epoch",
-            "Version of the master's address; rises with each failover",
-            p -> (double) p.configEpoch().value()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_last_ok_ping_reply_seconds",
-            "Time since the master's last valid answer",
-            p -> (now - p.node().link().lastValidReply()) / MILLIS_PER_SECOND));
-    own(primaries, all);
-    LossGauges.add(primaries, all);
-    all.add(lags(primaries));
-  }
-
-  private static GaugeSnapshot lags(List<PrimaryView> primaries) {
-    GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("sentinelha_replica_lag_bytes")
-            .help("Bytes of the master's stream that a linked replica lacked at the last report");
+    GaugeSnapshot.Builder status =
+        Gauges.named(
+            "redis_sentinel_master_status",
+            "1 while the master is ok; the label is ok, sdown or odown");
+    GaugeSnapshot.Builder quorum =
+        Gauges.named(
+            "redis_sentinel_master_ckquorum_status",
+            "1 while enough supervisors are reachable for a failover");
+    GaugeSnapshot.Builder lag =
+        Gauges.named(
+            "sentinelha_replica_lag_bytes",
+            "Replication lag of a connected replica at the last INFO reply");
     for (PrimaryView p : primaries) {
-      Roles.lags(p)
-          .forEach(
-              (replica, bytes) ->
-                  gauge.dataPoint(
-                      point(
-                          Labels.of("master_name", p.name(), "replica", replica.toString()),
-                          (double) bytes)));
-    }
-    return gauge.build();
-  }
-
-  private static void settings(List<PrimaryView> primaries, List<MetricSnapshot> all) {
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_setting_ckquorum",
-            "Configured quorum",
-            p -> p.settings().quorum()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_setting_failover_timeout",
-            "Configured failover-timeout in milliseconds",
-            p -> (double) p.settings().failoverTimeoutMillis()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_setting_parallel_syncs",
-            "Configured parallel-syncs",
-            p -> p.settings().parallelSyncs()));
-    all.add(
-        each(
-            primaries,
-            "redis_sentinel_master_setting_down_after_milliseconds",
-            "Configured down-after-milliseconds",
-            p -> (double) p.settings().downAfterMillis()));
-  }
-
-  private static void own(List<PrimaryView> primaries, List<MetricSnapshot> all) {
-    all.add(
-        byName(
-            primaries,
-            "sentinelha_promotable_replicas",
-            "Replicas that could be promoted now",
-            PrimaryView::promotable));
-    all.add(
-        byName(
-            primaries,
-            "sentinelha_failover_in_progress",
-            "1 while this supervisor fails the master over",
-            p -> p.isFailingOver() ? 1 : 0));
-    all.add(
-        byName(
-            primaries,
-            "sentinelha_failover_paused",
-            "1 while no failover of the master begins by itself",
-            p -> p.restraint().isPresent() ? 1 : 0));
-    all.add(
-        byName(
-            primaries,
-            "sentinelha_guard_unsatisfied",
-            "1 while the master refuses writes for want of replicas",
-            p -> p.guardUnsatisfied() ? 1 : 0));
-    all.add(
-        byName(
-            primaries,
-            "sentinelha_links_down",
-            "Data nodes and peers of the master without a connection",
-            p ->
-                (p.node().link().connected() ? 0.0 : 1.0)
-                    + p.replicas().stream().map(NodeView::link).filter(l -> !l.connected()).count()
-                    + p.peers().stream().map(PeerView::link).filter(l -> !l.connected()).count()));
-  }
-
-  private static GaugeSnapshot status(List<PrimaryView> primaries) {
-    GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("redis_sentinel_master_status")
-            .help("1 while the master is ok; the label tells ok, sdown or odown");
-    for (PrimaryView p : primaries) {
-      Labels labels =
-          Labels.of(
-              "master_name", p.name(),
-              "master_address", address(p),
-              "master_status", p.status());
-      gauge.dataPoint(point(labels, p.status().equals("ok") ? 1 : 0));
-    }
-    return gauge.build();
-  }
-
-  private static GaugeSnapshot quorumStatus(SupervisorView view, List<PrimaryView> primaries) {
-    GaugeSnapshot.Builder gauge =
-        GaugeSnapshot.builder()
-            .name("redis_sentinel_master_ckquorum_status")
-            .help("1 while a failover could be agreed on and led");
-    for (PrimaryView p : primaries) {
+      String name = p.name();
+      int isOk = p.status().equals("ok") ? 1 : 0;
+      Gauges.add(status, isOk, NAME, name, ADDRESS, Gauges.address(p), "master_status", p.status());
       QuorumCheck check = view.checkQuorum(p);
-      Labels labels = Labels.of("master_name", p.name(), "message", check.text());
-      gauge.dataPoint(point(labels, check.isPassed() ? 1 : 0));
+      Gauges.add(quorum, check.isPassed() ? 1 : 0, NAME, name, "message", check.text());
+      Roles.lags(p)
+          .forEach((at, n) -> Gauges.add(lag, (double) n, NAME, name, "replica", at.toString()));
     }
-    return gauge.build();
-  }
-
-  /** As in INFO: a host with colons stands without brackets, and dashboards join on that. */
-  private static String address(PrimaryView primary) {
-    return primary.node().address().host() + ":" + primary.node().address().port();
-  }
-
-  /** One series per primary, labelled with its name and address. */
-  private static GaugeSnapshot each(
-      List<PrimaryView> primaries, String name, String help, ToDoubleFunction<PrimaryView> value) {
-    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    for (PrimaryView p : primaries) {
-      Labels labels = Labels.of("master_name", p.name(), "master_address", address(p));
-      gauge.dataPoint(point(labels, value.applyAsDouble(p)));
-    }
-    return gauge.build();
-  }
-
-  /** One series per primary, labelled with its name alone: it goes on through a failover. */
-  private static GaugeSnapshot byName(
-      List<PrimaryView> primaries, String name, String help, ToDoubleFunction<PrimaryView> value) {
-    GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-    primaries.forEach(
-        p -> gauge.dataPoint(point(Labels.of("master_name", p.name()), value.applyAsDouble(p))));
-    return gauge.build();
-  }
-
-  private static GaugeSnapshot gauge(String name, String help, double value) {
-    return GaugeSnapshot.builder()
-        .name(name)
-        .help(help)
-        .dataPoint(point(Labels.EMPTY, value))
-        .build();
-  }
-
-  private static GaugeDataPointSnapshot point(Labels labels, double value) {
-    return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
+    all.addAll(List.of(status.build(), quorum.build(), lag.build()));
   }
 }

@@ -68,7 +68,9 @@ final class CheckConfigCommand implements Callable<Integer> {
         return Refusal.FAILED;
       }
       config.warnings().forEach(warning -> out.println("warning: " + warning));
-      withoutEffect(config.withoutEffect(), out);
+      for (SentinelConfig.Mention ignored : config.withoutEffect()) {
+        out.println("note: " + ignored + " is accepted but has no effect here");
+      }
       out.println("ok: " + file + " " + summary(config));
       return 0;
     } catch (ConfigException e) {
@@ -79,36 +81,18 @@ final class CheckConfigCommand implements Callable<Integer> {
     }
   }
 
-  private static void withoutEffect(List<SentinelConfig.Mention> mentions, PrintWriter out) {
-    mentions.forEach(m -> out.println("note: " + m + " is accepted but has no effect here"));
-  }
-
   private static String summary(SentinelConfig config) {
     List<DurableState.Primary> primaries = config.state().primaries();
     StringBuilder text = new StringBuilder("watches " + primaries.size() + " masters");
     for (DurableState.Primary p : primaries) {
-      text.append("\n  ")
-          .append(p.name())
-          .append(" at ")
-          .append(p.address())
-          .append(", quorum ")
-          .append(p.settings().quorum())
-          .append(", down after ")
-          .append(p.settings().downAfterMillis())
-          .append(" ms, failover timeout ")
-          .append(p.settings().failoverTimeoutMillis())
-          .append(" ms");
+      text.append("\n  " + p.name() + " at " + p.address() + ", quorum " + p.settings().quorum());
+      text.append(", down after " + p.settings().downAfterMillis() + " ms");
+      text.append(", failover timeout " + p.settings().failoverTimeoutMillis() + " ms");
     }
     config
         .server()
         .cluster()
-        .ifPresent(
-            cluster ->
-                text.append("\n  as ")
-                    .append(cluster.self())
-                    .append(" in the cluster '")
-                    .append(cluster.name())
-                    .append("'"));
+        .ifPresent(c -> text.append("\n  as " + c.self() + " in the cluster '" + c.name() + "'"));
     return text.toString();
   }
 }

@@ -1,19 +1,17 @@
 package io.sentinelha.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.core.recorder.Replay;
 import io.sentinelha.core.recorder.ReplayReport;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -155,41 +153,29 @@ final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private static final class JsonPaper implements Paper {
-
-    private final ObjectMapper mapper = new ObjectMapper();
-    private final PrintWriter out;
-
-    JsonPaper(PrintWriter out) {
-      this.out = out;
-    }
-
+  private record JsonPaper(PrintWriter out) implements Paper {
     @Override
     public void onSegment(String name, Instant when, String version) {
-      print(Map.of("segment", name, "time", TIME.format(when), "version", version));
+      out.println(line(when).put("segment", name).put("version", version));
     }
 
     @Override
     public void onAnnouncement(Instant when, String event, String details) {
-      Map<String, Object> line = new LinkedHashMap<>();
-      line.put("time", TIME.format(when));
-      line.put("event", event);
-      line.put("details", details);
-      print(line);
+      out.println(line(when).put("event", event).put("details", details));
     }
 
     @Override
     public void onInput(Instant when, String name, JsonNode fields) {
-      Map<String, Object> line = new LinkedHashMap<>();
-      line.put("time", TIME.format(when));
-      line.put("input", name);
-      line.put("fields", fields);
-      print(line);
+      out.println(line(when).put("input", name).putPOJO("fields", fields));
+    }
+
+    private static ObjectNode line(Instant when) {
+      return JsonNodeFactory.instance.objectNode().put("time", TIME.format(when));
     }
 
     @Override
     public void sum(ReplayReport report) {
-      Map<String, Object> line = new LinkedHashMap<>();
+      ObjectNode line = JsonNodeFactory.instance.objectNode();
       line.put("same", report.isFaithful());
       line.put("segments", report.segments());
       line.put("segments_not_replayed", report.listed());
@@ -198,19 +184,11 @@ final class ReplayCommand implements Callable<Integer> {
       line.put("steps_compared", report.compared());
       line.put("states_compared", report.checkpoints());
       line.put("events_not_recorded", report.dropped());
-      line.put("notes", report.notes());
-      line.put("problems", report.problems());
+      line.putPOJO("notes", report.notes());
+      line.putPOJO("problems", report.problems());
       report.difference().ifPresent(d -> line.put("first_difference", d.toString()));
-      print(line);
+      out.println(line);
       out.flush();
-    }
-
-    private void print(Map<String, Object> line) {
-      try {
-        out.println(mapper.writeValueAsString(line));
-      } catch (JsonProcessingException e) {
-        throw new UncheckedIOException(e);
-      }
     }
   }
 }

@@ -99,18 +99,18 @@ final class ServerCommand implements Callable<Integer> {
   }
 
   private static Supervision supervision(ServerConfig config) {
-    String word = config.word("supervised").orElse("no");
-    return Arrays.stream(Supervision.values())
-        .filter(supervision -> supervision.name().equalsIgnoreCase(word))
-        .findFirst()
-        .orElse(Supervision.NO);
+    return parse(config.word("supervised").orElse("no"), Supervision.NO);
   }
 
   private static LogLevel level(String word) {
-    return Arrays.stream(LogLevel.values())
-        .filter(level -> level.name().equalsIgnoreCase(word))
+    return parse(word, LogLevel.NOTICE);
+  }
+
+  private static <E extends Enum<E>> E parse(String name, E fallback) {
+    return Arrays.stream(fallback.getDeclaringClass().getEnumConstants())
+        .filter(value -> value.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElse(LogLevel.NOTICE);
+        .orElse(fallback);
   }
 
   private static DataServer start(ServerConfig config, CountDownLatch end, AtomicInteger status) {

@@ -2,6 +2,7 @@ package io.sentinelha.cli.base;
 
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +25,15 @@ public record Answer(RespValue value) {
   /** Returns the elements as strings, longs and nested lists. */
   public List<Object> items() {
     return RespClient.elements(value).stream().map(Answer::plain).toList();
+  }
+
+  /** Reads a flat list of alternating names and values. */
+  public static Map<String, Object> pairs(List<?> items) {
+    Map<String, Object> map = new LinkedHashMap<>();
+    for (int i = 0; i + 1 < items.size(); i += 2) {
+      map.put(String.valueOf(items.get(i)), items.get(i + 1));
+    }
+    return map;
   }
 
   private static Object plain(RespValue item) {

@@ -3,6 +3,7 @@ package io.sentinelha.cli.base;
 import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -13,16 +14,28 @@ import picocli.CommandLine.Spec;
 /** Base class of the commands that connect to a running supervisor. */
 @Command(
     exitCodeListHeading = "%nExit status:%n",
-    exitCodeList = {
-      "0:success",
-      "1:failed or refused; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
-    },
+    exitCodeList = ClientCommand.NO_SUCH_MASTER,
+    modelTransformer = ClientCommand.CommonExitCodes.class,
     footerHeading = "%nExamples:%n")
 public abstract class ClientCommand implements Callable<Integer> {
+
+  public static final String NO_SUCH_MASTER = "3:no master with that name is monitored";
+
+  /** Completes a command's help with the exit statuses that all client commands share. */
+  static final class CommonExitCodes implements CommandLine.IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      Map<String, String> codes = new TreeMap<>();
+      codes.put("0", "success");
+      codes.put("1", "failed or rejected; the reason is on standard error");
+      codes.put("2", "invalid command line");
+      codes.put("4", "the supervisor cannot be reached");
+      codes.put("7", "authentication failed, or the user lacks a permission");
+      codes.putAll(command.usageMessage().exitCodeList());
+      command.usageMessage().exitCodeList(codes);
+      return command;
+    }
+  }
 
   @Spec protected CommandSpec spec;
   @Mixin protected Target target = new Target();

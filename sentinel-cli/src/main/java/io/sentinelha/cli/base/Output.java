@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import io.sentinelha.core.engine.TextRule;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,12 @@ import java.util.TreeMap;
 public final class Output {
 
   private Output() {}
+
+  /** Prints a formatted line. Unlike printf with %n, this works with a {@link VisibleWriter}. */
+  @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not a dependency.
+  public static void line(PrintWriter out, String format, Object... values) {
+    out.println(String.format(Locale.ROOT, format, values));
+  }
 
   public static void json(PrintWriter out, String kind, List<?> items) {
     json(out, kind, Map.of("items", items));
@@ -50,12 +57,9 @@ public final class Output {
             rows.add(
                 columns.stream().map(c -> TextRule.printable(item.getOrDefault(c, "-"))).toList()));
     int[] widths = new int[columns.size()];
-    rows.forEach(
-        row -> {
-          for (int i = 0; i < widths.length; i++) {
-            widths[i] = Math.max(widths[i], row.get(i).length());
-          }
-        });
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, i -> Math.max(widths[i], row.get(i).length()));
+    }
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int i = 0; i < widths.length; i++) {

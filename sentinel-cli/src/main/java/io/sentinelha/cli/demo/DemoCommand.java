@@ -108,15 +108,10 @@ public final class DemoCommand implements Callable<Integer> {
     Scratch scratch = Scratch.create();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(scratch)));
     try (ProcessGroup group = ProcessGroup.start(setup(server), scratch.folder())) {
-      group
-          .servers()
-          .forEach(
-              node ->
-                  out.println(
-                      (node.equals(group.primary()) ? "  master     " : "  replica    ")
-                          + node.host()
-                          + ":"
-                          + node.port));
+      for (ServerProcess node : group.servers()) {
+        String role = node.equals(group.primary()) ? "master" : "replica";
+        out.printf("  %-10s %s:%s%n", role, node.host(), node.port);
+      }
       group.sentinelAddresses().forEach(address -> out.println("  supervisor " + address));
       boolean worked = failOver(group, out);
       out.println(worked ? "\nit worked" : "\nIT DID NOT WORK");

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /** The demo's client: writes one key at a time through Lettuce's Sentinel support. */
 final class DemoWriter implements AutoCloseable {
@@ -73,25 +74,21 @@ final class DemoWriter implements AutoCloseable {
   }
 
   void awaitWrites(int count) {
-    awaitWrite(Optional.empty(), count);
+    await(() -> Optional.of(writes.size()).filter(size -> size >= count));
   }
 
   /** Waits for the first write that a different server acknowledged after the given time. */
   Write awaitFirstElsewhere(int port, long nanos) {
-    return awaitWrite(Optional.of(new Write(0, nanos, port)), 0).orElseThrow();
+    return await(
+        () -> writes.stream().filter(w -> w.nanos() > nanos && w.port() != port).findFirst());
   }
 
-  private Optional<Write> awaitWrite(Optional<Write> notLike, int count) {
+  private static <T> T await(Supplier<Optional<T>> poll) {
     long end = System.nanoTime() + PATIENCE_NANOS;
     while (System.nanoTime() < end) {
-      Optional<Write> found =
-          notLike.flatMap(
-              old ->
-                  writes.stream()
-                      .filter(w -> w.nanos() > old.nanos() && w.port() != old.port())
-                      .findFirst());
-      if (found.isPresent() || (notLike.isEmpty() && writes.size() >= count)) {
-        return found;
+      Optional<T> found = poll.get();
+      if (found.isPresent()) {
+        return found.get();
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }

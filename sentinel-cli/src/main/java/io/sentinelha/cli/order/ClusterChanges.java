@@ -2,11 +2,9 @@ package io.sentinelha.cli.order;
 
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Refusal;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,13 +33,7 @@ final class ClusterChanges {
         "The supervisor leaves its current cluster, forgets its masters and monitors"
             + " those of the new cluster. If the join fails, nothing changes."
       },
-      exitCodeList = {
-        "0:success",
-        "1:refused or failed; the reason is on standard error",
-        "2:invalid command line",
-        "4:the supervisor cannot be reached",
-        "7:authentication failed, or the user lacks a permission"
-      })
+      exitCodeList = "0:the supervisor joined")
   static final class Join extends ClientCommand {
 
     @Parameters(
@@ -65,24 +57,13 @@ final class ClusterChanges {
     public Integer call() {
       PrintWriter out = out();
       List<String> masters = target.masters();
-      if (!yes && !masters.isEmpty() && !agrees(masters)) {
+      String question = "The supervisor will forget its masters " + masters + ". ";
+      if (!yes && !masters.isEmpty() && !Prompt.confirm(question).orElse(false)) {
         throw new Refusal(
             Refusal.FAILED,
             "nothing was done: " + masters + " would be forgotten; add --yes to confirm");
       }
       return ClusterCommand.order(target, out, "Joined.", words("JOIN", node, force));
-    }
-
-    @SuppressWarnings("SystemConsoleNull") // Before Java 22 there is none without a terminal.
-    private static boolean agrees(List<String> masters) {
-      Console console = System.console();
-      if (console == null) {
-        return false;
-      }
-      String said =
-          console.readLine(
-              "It will forget the masters that it watches now: %s. Go on? [y/N] ", masters);
-      return said != null && said.toLowerCase(Locale.ROOT).startsWith("y");
     }
   }
 

@@ -4,7 +4,6 @@ import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Target;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -53,11 +52,7 @@ public final class ClusterCommand implements Runnable {
         target.ask(PATIENCE, Stream.concat(Stream.of("CLUSTER"), Stream.of(words)).toList()).text();
     String end = reply.contains("IGNORED") ? "Ignored: that is the supervisor itself." : done;
     if (target.wantsJson()) {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("apiVersion", "v1");
-      document.put("kind", "Done");
-      document.put("message", end);
-      Output.json(out, document);
+      Output.json(out, "Done", Map.of("message", end));
     } else {
       out.println(end);
     }

@@ -1,8 +1,8 @@
 package io.sentinelha.cli.order;
 
+import io.sentinelha.cli.base.Answer;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Output;
-import io.sentinelha.cli.base.Target;
 import io.sentinelha.cli.base.VisibleWriter;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
 /** The {@code cluster status} command: lists the cluster's members and their reachability. */
@@ -21,38 +22,28 @@ import picocli.CommandLine.Command;
       "'quorum lost' means that it reaches too few members for a majority, so it cannot"
           + " take part in an automatic failover."
     },
-    exitCodeList = {
-      "0:success",
-      "1:failed; the reason is on standard error",
-      "2:invalid command line",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
-    })
+    exitCodeList = "0:success, also if the quorum is lost")
 final class ClusterStatusCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    Map<String, Object> status = status(target);
+    Map<String, Object> status = Answer.pairs(target.ask("CLUSTER", "STATUS").items());
     PrintWriter out = out();
     if (target.wantsJson()) {
       Map<String, Object> document = new LinkedHashMap<>();
       document.put("apiVersion", "v1");
       document.put("kind", "ClusterStatus");
-      status.forEach(
-          (field, value) ->
-              document.put(field, field.equals("stopped_for") ? durations(value) : value));
+      document.putAll(status);
+      document.computeIfPresent(
+          "stopped_for", (field, unused) -> Answer.pairs(list(status, field)));
       Output.json(out, document);
       return 0;
     }
     PrintWriter visible = new VisibleWriter(out);
-    visible.println(
-        status.get("name")
-            + ": "
-            + status.get("state")
-            + ", list "
-            + status.get("version")
-            + ", quorum "
-            + status.get("quorum"));
+    Output.line(
+        visible,
+        "%s: %s, list %s, quorum %s",
+        Stream.of("name", "state", "version", "quorum").map(status::get).toArray());
     if ("left".equals(status.get("state"))) {
       visible.println("To rejoin, run 'sentinel discovery enable' or 'sentinel cluster join'.");
     }
@@ -77,34 +68,15 @@ final class ClusterStatusCommand extends ClientCommand {
     return 0;
   }
 
-  private static Map<String, Object> durations(Object words) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    if (words instanceof List<?> list) {
-      for (int i = 0; i + 1 < list.size(); i += 2) {
-        map.put(String.valueOf(list.get(i)), list.get(i + 1));
-      }
-    }
-    return map;
-  }
-
   private static List<String> stopped(Map<String, Object> status) {
     List<String> all = new ArrayList<>();
-    durations(list(status, "stopped_for"))
+    Answer.pairs(list(status, "stopped_for"))
         .forEach(
             (name, millis) ->
                 all.add(
                     String.format(
                         Locale.ROOT, "%s (%.0f s)", name, ((Number) millis).doubleValue() / 1e3)));
     return all;
-  }
-
-  private static Map<String, Object> status(Target target) {
-    List<Object> words = target.ask("CLUSTER", "STATUS").items();
-    Map<String, Object> map = new LinkedHashMap<>();
-    for (int i = 0; i + 1 < words.size(); i += 2) {
-      map.put(String.valueOf(words.get(i)), words.get(i + 1));
-    }
-    return map;
   }
 
   private static List<Object> list(Map<String, Object> status, String field) {

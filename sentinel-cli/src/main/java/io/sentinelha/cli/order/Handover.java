@@ -9,7 +9,6 @@ import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.TextRule;
 import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
-import java.io.Console;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
@@ -65,7 +64,8 @@ final class Handover {
                 + " is running but refuses the supervisors, so it cannot be made a replica");
       }
     }
-    if (!isAgreed && !agrees()) {
+    // Without a terminal there is no operator to ask, so scripts proceed.
+    if (!isAgreed && !Prompt.confirm("").orElse(true)) {
       throw new Refusal(Refusal.FAILED, "nothing was done");
     }
   }
@@ -84,16 +84,6 @@ final class Handover {
     } catch (Refusal e) {
       return e.text(); // The command itself may still succeed.
     }
-  }
-
-  @SuppressWarnings("SystemConsoleNull") // Before Java 22 there is none without a terminal.
-  private static boolean agrees() {
-    Console console = System.console();
-    if (console == null) {
-      return true; // A script has made up its mind.
-    }
-    String said = console.readLine("Go on? [y/N] ");
-    return said != null && said.toLowerCase(Locale.ROOT).startsWith("y");
   }
 
   /** Runs a request that returns once the master has changed, and prints events meanwhile. */

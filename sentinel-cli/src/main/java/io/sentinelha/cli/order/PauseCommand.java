@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** The {@code pause} command: suspends automatic failover of a master for a limited time. */
 @Command(
     name = "pause",
-    mixinStandardHelpOptions = false,
     description = {
       "Suspends automatic failover of a master, for example during maintenance.",
       "",
@@ -22,12 +21,8 @@ import picocli.CommandLine.Parameters;
           + " ends when the time is up, or with 'sentinel resume'."
     },
     exitCodeList = {
-      "0:done; how many supervisors know it is said",
-      "1:refused; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
+      "0:success; the output says how many supervisors confirmed",
+      ClientCommand.NO_SUCH_MASTER
     },
     footer = {
       "  sentinel pause mymaster",

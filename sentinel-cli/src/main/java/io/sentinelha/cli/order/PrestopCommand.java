@@ -28,9 +28,6 @@ import picocli.CommandLine.ParameterException;
     exitCodeList = {
       "0:the node can be stopped",
       "1:the switchover failed and the node is still a master; see standard error",
-      "2:invalid command line",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
     },
     footer = {
       "  sentinel prestop --node 10.0.0.5:6379 -h 10.0.0.11 && systemctl restart redis-server"

@@ -9,15 +9,10 @@ import picocli.CommandLine.Parameters;
 /** The {@code resume} command: ends a {@link PauseCommand pause} early. */
 @Command(
     name = "resume",
-    mixinStandardHelpOptions = false,
     description = "Ends a pause early and re-enables automatic failover of a master.",
     exitCodeList = {
-      "0:done; how many supervisors know it is said",
-      "1:refused; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
+      "0:success; the output says how many supervisors confirmed",
+      ClientCommand.NO_SUCH_MASTER
     },
     footer = {"  sentinel resume mymaster"})
 public final class ResumeCommand extends ClientCommand {

@@ -16,7 +16,6 @@ import picocli.CommandLine.Parameters;
 /** The {@code switchover} command: a planned change of master that loses no write. */
 @Command(
     name = "switchover",
-    mixinStandardHelpOptions = false,
     description = {
       "Makes a replica the master without losing a write, for example before a restart.",
       "",
@@ -34,12 +33,10 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:the new master accepts writes, and all other nodes replicate from it",
       "1:rejected or aborted; see standard error. The master is unchanged, unless it has failed",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
+      ClientCommand.NO_SUCH_MASTER,
       "4:the supervisor cannot be reached or disconnected; ask another for the master's address",
       "6:the new master accepts writes, but the old one does not reply; it may hang or"
           + " be partitioned",
-      "7:authentication failed, or the user lacks a permission",
       "8:the new master accepts writes, but a node does not replicate from it"
     },
     footer = {

@@ -24,28 +24,12 @@ final class Diagnosis {
   /** Returns all findings, the most severe first. */
   static List<Problem> of(Survey survey) {
     Diagnosis diagnosis = new Diagnosis();
-    survey
-        .sights()
-        .forEach(
-            (name, sights) -> {
-              diagnosis.merge(name, sights);
-              diagnosis.compare(name, sights);
-            });
+    for (Map.Entry<String, List<Sight>> master : survey.sights().entrySet()) {
+      diagnosis.merge(master.getKey(), master.getValue());
+      diagnosis.compare(master.getKey(), master.getValue());
+    }
     survey.reports().forEach(diagnosis::supervisor);
-    survey
-        .silent()
-        .forEach(
-            (address, why) ->
-                diagnosis.found.add(
-                    new Problem(
-                        Problem.ADVICE,
-                        "not-asked",
-                        "",
-                        "supervisor " + address + " was not checked: " + why.text(),
-                        null,
-                        why.status() == Refusal.FAILED
-                            ? "none if it is a Redis Sentinel; otherwise upgrade it"
-                            : "check it from its own machine")));
+    survey.silent().forEach(diagnosis::notChecked);
     return diagnosis.found.stream().sorted(Problem.WORST_FIRST).toList();
   }
 
@@ -54,6 +38,19 @@ final class Diagnosis {
       return 0;
     }
     return problems.get(0).severity().equals(Problem.CRITICAL) ? CRITICAL_STATUS : WARNING_STATUS;
+  }
+
+  private void add(String severity, String code, String master, String text, String remedy) {
+    found.add(new Problem(severity, code, master, text, null, remedy));
+  }
+
+  private void notChecked(String address, Refusal why) {
+    String text = "supervisor " + address + " was not checked: " + why.text();
+    String remedy =
+        why.status() == Refusal.FAILED
+            ? "none if it is a Redis Sentinel; otherwise upgrade it"
+            : "check it from its own machine";
+    add(Problem.ADVICE, "not-asked", "", text, remedy);
   }
 
   private void merge(String name, List<Sight> sights) {
@@ -74,31 +71,19 @@ final class Diagnosis {
   }
 
   private void compare(String name, List<Sight> sights) {
-    difference(sights, "/address")
-        .ifPresent(
-            text ->
-                found.add(
-                    new Problem(
-                        Problem.CRITICAL,
-                        "disagreement",
-                        name,
-                        "the supervisors report different masters: " + text,
-                        null,
-                        "if this lasts, check the network between the supervisors")));
+    Optional<String> addresses = difference(sights, "/address");
+    if (addresses.isPresent()) {
+      String text = "the supervisors report different masters: " + addresses.get();
+      String remedy = "if this lasts, check the network between the supervisors";
+      add(Problem.CRITICAL, "disagreement", name, text, remedy);
+    }
     for (Map.Entry<String, JsonNode> setting :
         sights.get(0).master().path("settings").properties()) {
       String key = setting.getKey();
+      String remedy = "sentinel set --all " + name + " " + key + " VALUE";
       difference(sights, "/settings/" + key)
-          .ifPresent(
-              text ->
-                  found.add(
-                      new Problem(
-                          Problem.ADVICE,
-                          "settings-differ",
-                          name,
-                          key + " differs: " + text,
-                          null,
-                          "sentinel set --all " + name + " " + key + " VALUE")));
+          .map(values -> key + " differs: " + values)
+          .ifPresent(text -> add(Problem.ADVICE, "settings-differ", name, text, remedy));
     }
   }
 
@@ -120,14 +105,8 @@ final class Diagnosis {
     long ahead = report.clockAheadMillis();
     if (Math.abs(ahead) > CLOCK_TOLERANCE_MILLIS) {
       String gap = Problem.duration(Math.abs(ahead)) + (ahead > 0 ? " ahead of" : " behind");
-      found.add(
-          new Problem(
-              Problem.ADVICE,
-              "clock",
-              "",
-              who + "has a clock " + gap + " this machine's, which distorts timelines",
-              null,
-              "run NTP on both"));
+      String text = who + "has a clock " + gap + " this machine's, which distorts timelines";
+      add(Problem.ADVICE, "clock", "", text, "run NTP on both");
     }
   }
 }

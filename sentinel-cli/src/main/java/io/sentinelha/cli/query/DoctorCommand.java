@@ -27,13 +27,9 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:no findings",
-      "1:failed; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
+      ClientCommand.NO_SUCH_MASTER,
       "5:critical: writes fail, or no failover would happen",
-      "6:something else was found",
-      "7:authentication failed, or the user lacks a permission"
+      "6:other findings"
     },
     footer = {"  sentinel doctor", "  sentinel doctor mymaster --json"})
 public final class DoctorCommand extends ClientCommand {

@@ -27,12 +27,8 @@ import picocli.CommandLine.Option;
           + " those that have none."
     },
     exitCodeList = {
-      "0:success",
-      "1:failed, or no such failover is remembered; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
-      "7:authentication failed, or the user lacks a permission"
+      "1:failed, or there is no record of that failover; see standard error",
+      ClientCommand.NO_SUCH_MASTER
     },
     footer = {
       "  sentinel explain                                     the last failover of the only master",

@@ -123,14 +123,8 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
   /** Returns the first and the latest major entries of the reference record. */
   List<Line> milestones() {
     Witness main = main();
-    List<Line> lines =
-        new ArrayList<>(
-            timeline().stream()
-                .filter(
-                    line ->
-                        line.witness.address.equals(main.address)
-                            && MILESTONES.contains(line.what()))
-                .toList());
+    List<Line> lines = new ArrayList<>(timeline());
+    lines.removeIf(l -> !l.witness.address.equals(main.address) || !MILESTONES.contains(l.what()));
     if (lines.size() > MOST_MILESTONES) {
       lines.subList(1, lines.size() - MOST_MILESTONES + 1).clear();
     }
@@ -174,11 +168,8 @@ record Explanation(String id, List<Witness> witnesses, Map<String, String> silen
             .flatMap(w -> w.account.path("votes").valueStream())
             .anyMatch(vote -> isGiven(vote) && text(vote.path("voter")).equals(voter));
     return timeline().stream()
-        .filter(
-            line ->
-                !wasHeard
-                    && line.what().equals("not-saved")
-                    && text(line.moment.path("subject")).equals(voter))
+        .filter(line -> !wasHeard && line.what().equals("not-saved"))
+        .filter(line -> text(line.moment.path("subject")).equals(voter))
         .map(line -> text(line.moment.path("details")))
         .findFirst();
   }

@@ -3,6 +3,7 @@ package io.sentinelha.cli.query;
 import static io.sentinelha.cli.query.Explanation.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.query.Explanation.Line;
 import io.sentinelha.cli.query.Explanation.Witness;
 import java.io.PrintWriter;
@@ -78,22 +79,22 @@ final class ExplanationText {
     String reason = end.text("reason");
     switch (end.text("outcome")) {
       case "switched" ->
-          out.println(
-              name
-                  + " was failed over from "
-                  + end.text("from")
-                  + " to "
-                  + end.text("to")
-                  + took());
-      case "aborted" ->
-          out.println(
-              name
-                  + all.promotedAllTheSame()
-                      .map(
-                          replica ->
-                              ": " + replica + " was promoted, but the failover was not finished: ")
-                      .orElse(" was NOT failed over: ")
-                  + named(reason));
+          Output.line(
+              out,
+              "%s was failed over from %s to %s%s",
+              name,
+              end.text("from"),
+              end.text("to"),
+              took());
+      case "aborted" -> {
+        String result =
+            all.promotedAllTheSame()
+                .map(
+                    replica ->
+                        ": " + replica + " was promoted, but the failover was not finished: ")
+                .orElse(" was NOT failed over: ");
+        out.println(name + result + named(reason));
+      }
       case "kept" ->
           out.println(name + " keeps its master " + end.text("from") + ", in a new term");
       case "interrupted" ->
@@ -157,14 +158,8 @@ final class ExplanationText {
         all.votes().values().stream()
             .filter(v -> text(v.path("candidate")).equals(id.get()))
             .count();
-    return named(id.get())
-        + ", with "
-        + count
-        + " of "
-        + main.text("voters")
-        + " votes ("
-        + main.text("votesNeeded")
-        + " needed)";
+    return "%s, with %s of %s votes (%s needed)"
+        .formatted(named(id.get()), count, main.text("voters"), main.text("votesNeeded"));
   }
 
   /** A switchover is also manual, but it has an election. */
@@ -193,13 +188,13 @@ final class ExplanationText {
     int width = all.witnesses().stream().mapToInt(w -> w.address().length()).max().orElse(0);
     for (Line line : lines) {
       String mark = isMain(line) ? " " : "~";
-      out.println(
-          "  "
-              + mark
-              + String.format(Locale.ROOT, "%+10.3f s  ", relative(line.at()) / 1000.0)
-              + pad(line.witness().address(), width)
-              + "  "
-              + MomentText.of(line.moment(), names));
+      out.printf(
+          Locale.ROOT,
+          "  %s%+10.3f s  %s  ",
+          mark,
+          relative(line.at()) / 1000.0,
+          pad(line.witness().address(), width));
+      out.println(MomentText.of(line.moment(), names));
     }
     if (several) {
       out.println(
@@ -219,14 +214,12 @@ final class ExplanationText {
       return;
     }
     out.println();
-    out.println(
-        "VOTES in epoch "
-            + main.text("epoch")
-            + ": "
-            + main.text("votesNeeded")
-            + " of "
-            + main.text("voters")
-            + " needed");
+    Output.line(
+        out,
+        "VOTES in epoch %s: %s of %s needed",
+        main.text("epoch"),
+        main.text("votesNeeded"),
+        main.text("voters"));
     all.votes()
         .forEach((voter, vote) -> out.println("  " + named(voter) + "  " + vote(voter, vote)));
   }
@@ -268,13 +261,12 @@ final class ExplanationText {
             case "passed-over" -> "passed over ";
             default -> "EXCLUDED    ";
           };
-      out.println(
-          "  "
-              + text(candidate.path("replica"))
-              + "  "
-              + judgement
-              + " "
-              + text(candidate.path("reason")));
+      Output.line(
+          out,
+          "  %s  %s %s",
+          text(candidate.path("replica")),
+          judgement,
+          text(candidate.path("reason")));
     }
   }
 
@@ -288,12 +280,8 @@ final class ExplanationText {
     PHASES.forEach(
         (phase, meaning) -> {
           if (phases.has(phase)) {
-            out.println(
-                "  "
-                    + pad(phase, 16)
-                    + String.format(Locale.ROOT, "%8.3f s", phases.get(phase).asLong() / 1000.0)
-                    + "  "
-                    + meaning);
+            double seconds = phases.get(phase).asLong() / 1000.0;
+            Output.line(out, "  %-16s%8.3f s  %s", phase, seconds, meaning);
           }
         });
   }

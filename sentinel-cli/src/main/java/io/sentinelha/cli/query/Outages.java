@@ -1,6 +1,7 @@
 package io.sentinelha.cli.query;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.Refusal;
 import io.sentinelha.cli.base.Target;
 import java.io.PrintWriter;
@@ -59,10 +60,8 @@ record Outages(List<JsonNode> masters) {
               + master.path("name").asText()
               + ", as seen by the contacted supervisor");
       for (JsonNode moment : master.path("outage")) {
-        out.println(
-            String.format(
-                "  %7s ago  %s",
-                Problem.duration(moment.path("agoMillis").asLong()), MomentText.of(moment, names)));
+        String ago = Problem.duration(moment.path("agoMillis").asLong());
+        Output.line(out, "  %7s ago  %s", ago, MomentText.of(moment, names));
       }
       out.println();
     }

@@ -23,32 +23,14 @@ public final class QueryCommands {
             + " s_down means that this supervisor marks it as down, o_down that the quorum"
             + " agrees."
       },
-      exitCodeList = {
-        "0:success",
-        "1:failed; the reason is on standard error",
-        "2:invalid command line",
-        "4:the supervisor cannot be reached",
-        "7:authentication failed, or the user lacks a permission"
-      },
+      exitCodeList = "0:success, also if a master is down",
       footer = {"  sentinel masters -h 10.0.0.5 -p 26379", "  sentinel masters --json"})
   public static final class Masters extends ClientCommand {
 
     @Override
     public Integer call() {
-      List<Map<String, String>> masters = target.ask("MASTERS").maps();
-      target.print(
-          out(),
-          "MasterList",
-          masters,
-          List.of(
-              "name",
-              "ip",
-              "port",
-              "flags",
-              "num-slaves",
-              "num-other-sentinels",
-              "quorum",
-              "config-epoch"));
+      String columns = "name ip port flags num-slaves num-other-sentinels quorum config-epoch";
+      target.print(out(), "MasterList", target.ask("MASTERS").maps(), List.of(columns.split(" ")));
       return 0;
     }
   }
@@ -68,19 +50,10 @@ public final class QueryCommands {
 
     @Override
     public Integer call() {
+      String columns =
+          "name flags master-link-status slave-priority slave-repl-offset master-host master-port";
       List<Map<String, String>> replicas = target.ask("REPLICAS", name).maps();
-      target.print(
-          out(),
-          "ReplicaList",
-          replicas,
-          List.of(
-              "name",
-              "flags",
-              "master-link-status",
-              "slave-priority",
-              "slave-repl-offset",
-              "master-host",
-              "master-port"));
+      target.print(out(), "ReplicaList", replicas, List.of(columns.split(" ")));
       return 0;
     }
   }
@@ -100,12 +73,8 @@ public final class QueryCommands {
 
     @Override
     public Integer call() {
-      List<Map<String, String>> peers = target.ask("SENTINELS", name).maps();
-      target.print(
-          out(),
-          "SentinelList",
-          peers,
-          List.of("ip", "port", "flags", "last-hello-message", "runid"));
+      List<String> columns = List.of("ip", "port", "flags", "last-hello-message", "runid");
+      target.print(out(), "SentinelList", target.ask("SENTINELS", name).maps(), columns);
       return 0;
     }
   }

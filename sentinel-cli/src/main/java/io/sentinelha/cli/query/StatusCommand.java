@@ -26,13 +26,9 @@ import picocli.CommandLine.Parameters;
     },
     exitCodeList = {
       "0:healthy",
-      "1:failed; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
+      ClientCommand.NO_SUCH_MASTER,
       "5:critical: writes fail, or no failover would happen",
-      "6:something has failed, and the group copes",
-      "7:authentication failed, or the user lacks a permission"
+      "6:degraded: something has failed, but the group still works"
     },
     footer = {"  sentinel status", "  sentinel status mymaster -h 10.0.0.11 --watch"})
 public final class StatusCommand extends ClientCommand {

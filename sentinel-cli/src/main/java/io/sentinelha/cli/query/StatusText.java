@@ -52,12 +52,11 @@ final class StatusText {
     counts.values().removeIf(count -> count <= MOST_ALIKE);
     counts.forEach(
         (code, count) ->
-            out.println(
-                "... and "
-                    + (count - MOST_ALIKE)
-                    + " more of the kind "
-                    + TextRule.visible(code)
-                    + "; --json has all"));
+            Output.line(
+                out,
+                "... and %s more of the kind %s; --json has all",
+                count - MOST_ALIKE,
+                TextRule.visible(code)));
   }
 
   void groups(Survey survey, List<Problem> problems) {
@@ -70,22 +69,20 @@ final class StatusText {
           if (all.size() <= MOST_IN_FULL || troubled.contains(name)) {
             group(survey, sights);
           } else {
-            healthy.add(
-                Map.of(
-                    "healthy",
-                    name,
-                    "master",
-                    master.path("address").asText(),
-                    "replicas",
-                    Integer.toString(master.path("nodes").size() - 1),
-                    "supervisors",
-                    master.path("usable").asText()));
+            healthy.add(summary(name, master));
           }
         });
     if (!healthy.isEmpty()) {
       out.println();
       Output.table(out, List.of("healthy", "master", "replicas", "supervisors"), healthy);
     }
+  }
+
+  private static Map<String, String> summary(String name, JsonNode master) {
+    String address = master.path("address").asText();
+    String replicas = Integer.toString(master.path("nodes").size() - 1);
+    String voters = master.path("usable").asText();
+    return Map.of("healthy", name, "master", address, "replicas", replicas, "supervisors", voters);
   }
 
   private void group(Survey survey, List<Sight> sights) {
@@ -104,25 +101,18 @@ final class StatusText {
     master.path("nodes").forEach(this::node);
     for (Sight sight : sights) {
       boolean isUp = sight.master().path("state").asText().equals("ok");
-      row(
-          "supervisor",
-          sight.supervisor(),
-          isUp ? GREEN : RED,
-          "sees master "
-              + sight.master().path("address").asText()
-              + (isUp ? " up" : " DOWN")
-              + inZone(sight.zone()));
+      String seen = sight.master().path("address").asText() + (isUp ? " up" : " DOWN");
+      String state = "sees master " + seen + inZone(sight.zone());
+      row("supervisor", sight.supervisor(), isUp ? GREEN : RED, state);
     }
     for (JsonNode peer : master.path("supervisors")) {
       String address = peer.path("address").asText();
       Refusal why = survey.silent().get(address);
       if (why != null) {
         boolean isDown = peer.path("state").asText().equals("down");
-        row(
-            "supervisor",
-            address,
-            isDown ? RED : YELLOW,
-            (isDown ? "DOWN" : "no status: " + why.text()) + inZone(peer.path("zone").asText("")));
+        String state =
+            (isDown ? "DOWN" : "no status: " + why.text()) + inZone(peer.path("zone").asText(""));
+        row("supervisor", address, isDown ? RED : YELLOW, state);
       }
     }
   }
@@ -135,14 +125,10 @@ final class StatusText {
     switch (node.path("state").asText()) {
       case "down" -> row(role, address, RED, "DOWN" + zone);
       case "unlinked" -> row(role, address, YELLOW, "not replicating" + zone);
-      default ->
-          row(
-              role,
-              address,
-              GREEN,
-              lag.isNumber()
-                  ? "up, lag " + lag + " bytes, priority " + node.path("priority") + zone
-                  : "up" + zone);
+      default -> {
+        String details = ", lag " + lag + " bytes, priority " + node.path("priority");
+        row(role, address, GREEN, "up" + (lag.isNumber() ? details : "") + zone);
+      }
     }
   }
 

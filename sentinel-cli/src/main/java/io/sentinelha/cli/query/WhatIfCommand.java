@@ -1,5 +1,6 @@
 package io.sentinelha.cli.query;
 
+import io.sentinelha.cli.base.Answer;
 import io.sentinelha.cli.base.ClientCommand;
 import io.sentinelha.cli.base.Output;
 import io.sentinelha.cli.base.PrecheckItem;
@@ -8,7 +9,6 @@ import io.sentinelha.cli.base.VisibleWriter;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,12 +28,8 @@ import picocli.CommandLine.Option;
     },
     exitCodeList = {
       "0:every master would be failed over, or a failover is in progress",
-      "1:failed; the reason is on standard error",
-      "2:invalid command line",
-      "3:no master with that name is monitored",
-      "4:the supervisor cannot be reached",
-      "5:a master would not be failed over",
-      "7:authentication failed, or the user lacks a permission"
+      ClientCommand.NO_SUCH_MASTER,
+      "5:a master would not be failed over"
     },
     footer = {
       "  sentinel what-if -p 26379",
@@ -91,13 +87,10 @@ public final class WhatIfCommand extends ClientCommand {
     return good && !outages.isAnyStuck() ? 0 : WOULD_NOT;
   }
 
-  /** A flat list of names and values, as they come in both protocols, as a map. */
+  /** Reads alternating names and values. A list value holds one such list per node. */
   private static Map<String, Object> fields(List<?> words) {
-    Map<String, Object> map = new LinkedHashMap<>();
-    for (int i = 0; i + 1 < words.size(); i += 2) {
-      Object value = words.get(i + 1);
-      map.put(String.valueOf(words.get(i)), value instanceof List<?> list ? items(list) : value);
-    }
+    Map<String, Object> map = Answer.pairs(words);
+    map.replaceAll((name, value) -> value instanceof List<?> list ? items(list) : value);
     return map;
   }
 
@@ -116,13 +109,12 @@ public final class WhatIfCommand extends ClientCommand {
     if (f.containsKey("lost-zone")) {
       printZoneLoss(out, f);
       if (list(f, "sentinels").isEmpty() && list(f, "replicas").isEmpty()) {
-        out.println(
-            "  votes left: "
-                + text(f, "votes")
-                + " of "
-                + text(f, "voters")
-                + ", a failover needs "
-                + text(f, "votes-needed"));
+        Output.line(
+            out,
+            "  votes left: %s of %s, a failover needs %s",
+            text(f, "votes"),
+            text(f, "voters"),
+            text(f, "votes-needed"));
         return;
       }
     }
@@ -132,19 +124,16 @@ public final class WhatIfCommand extends ClientCommand {
             + text(f, "down-after-milliseconds")
             + " ms without a reply"
             + (refused.equals("0") ? "" : ", or " + refused + " ms of refused connections"));
-    if (!text(f, "tilt-milliseconds").equals("0")) {
-      out.println(
-          "  this supervisor is in tilt and would do nothing for another "
-              + text(f, "tilt-milliseconds")
-              + " ms");
+    String tilt = text(f, "tilt-milliseconds");
+    if (!tilt.equals("0")) {
+      out.println("  this supervisor is in tilt and would do nothing for another " + tilt + " ms");
     }
     String awaited = text(f, "master-awaited-milliseconds");
     if (!awaited.equals("?") && !awaited.equals("0")) {
-      out.println(
-          "  no replica has been in sync since startup, so the failover would wait for the"
-              + " master for "
-              + awaited
-              + " ms");
+      Output.line(
+          out,
+          "  no replica has been in sync since startup, so the failover would wait for the master for %s ms",
+          awaited);
     }
     String all = " of " + text(f, "voters");
     out.println("  agreement: " + text(f, "agreeing") + all + ", quorum " + text(f, "quorum"));
@@ -179,19 +168,8 @@ public final class WhatIfCommand extends ClientCommand {
     return String.valueOf(of.getOrDefault(field, "?"));
   }
 
+  @SuppressWarnings("unchecked") // fields() has converted every list.
   private static List<Map<String, Object>> list(Map<String, Object> of, String field) {
-    return of.get(field) instanceof List<?> list ? castItems(list) : List.of();
-  }
-
-  private static List<Map<String, Object>> castItems(List<?> list) {
-    List<Map<String, Object>> all = new ArrayList<>();
-    for (Object item : list) {
-      if (item instanceof Map<?, ?> map) {
-        Map<String, Object> copy = new LinkedHashMap<>();
-        map.forEach((key, value) -> copy.put(String.valueOf(key), value));
-        all.add(copy);
-      }
-    }
-    return all;
+    return of.get(field) instanceof List<?> list ? (List<Map<String, Object>>) list : List.of();
   }
 }
