@@ -30,17 +30,12 @@ final class DormantSettings {
     all.process();
   }
 
-  private Setting add(Setting setting) {
+  private void add(Setting setting) {
     registry.setting(setting.dormant());
-    return setting;
   }
 
-  private void number(String name, long value, long least, long most, String... aliases) {
-    Setting setting = LongSetting.of(name, value, least, most);
-    for (String alias : aliases) {
-      setting.alias(alias);
-    }
-    add(setting);
+  private void number(String name, long value, long least, long most) {
+    add(LongSetting.of(name, value, least, most));
   }
 
   private void flag(String name, boolean value) {
@@ -84,7 +79,9 @@ final class DormantSettings {
         TextSetting.oneOf(
             "cluster-preferred-endpoint-type", "ip", "ip", "hostname", "unknown-endpoint"));
     add(new BoolSetting("cluster-replica-no-failover", false).alias("cluster-slave-no-failover"));
-    number("cluster-replica-validity-factor", 10, 0, MOST, "cluster-slave-validity-factor");
+    add(
+        LongSetting.of("cluster-replica-validity-factor", 10, 0, MOST)
+            .alias("cluster-slave-validity-factor"));
     flag("cluster-require-full-coverage", true);
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.sentinelha.resp.Args;
 import io.sentinelha.resp.CommandError;
-import io.sentinelha.resp.server.Access;
 import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.Command;
 import io.sentinelha.resp.server.Dispatcher;
@@ -217,7 +216,7 @@ public final class Executor extends Dispatcher implements Execution {
 
   @Override
   public boolean rerun(Client client, Command command, Args args, byte @Nullable [] readyKey) {
-    CommandError refusal = access().check(client, command, args, false);
+    CommandError refusal = engine.access().check(client, command, args, false);
     if (refusal != null) { // The client has lost the permission while it was blocked.
       refuse(client, command, refusal);
       return true;
@@ -259,7 +258,7 @@ public final class Executor extends Dispatcher implements Execution {
     inTransaction = true;
     try {
       for (Queued each : queue) {
-        CommandError refusal = access().check(client, each.command(), each.args(), true);
+        CommandError refusal = engine.access().check(client, each.command(), each.args(), true);
         if (refusal == null) {
           run(inner, client, each.command(), each.args());
         } else {
@@ -310,9 +309,5 @@ public final class Executor extends Dispatcher implements Execution {
     }
     engine.transactions().fail(client);
     return refusal;
-  }
-
-  private Access access() {
-    return engine.access();
   }
 }

@@ -229,7 +229,7 @@ final class AofRewrites {
           NewFile.open(
               files.temporaryBase(), files.path(base.name()), settings.syncRewrite.value());
       Manifest.Part kept = increment;
-      snapshots.begin(encoder(), List.of(file), failure -> ended(failure, base, kept));
+      snapshots.begin(encoder(), file, failure -> ended(failure, base, kept));
     } catch (IOException e) {
       failed(e);
       return false;

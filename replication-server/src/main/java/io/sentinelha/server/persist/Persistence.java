@@ -24,7 +24,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -131,11 +131,7 @@ public final class Persistence implements CommandFamily {
   }
 
   private Parts parts() {
-    Parts all = parts;
-    if (all == null) {
-      throw new IllegalStateException("not registered");
-    }
-    return all;
+    return Objects.requireNonNull(parts, "not registered");
   }
 
   /**
@@ -342,7 +338,7 @@ public final class Persistence implements CommandFamily {
     all.snapshots()
         .begin(
             all.dumps().encoder(all.dumps().notes(false)),
-            List.of(output),
+            output,
             failure -> {
               all.saves().othersSave(false);
               whenOver.ended(failure);

@@ -318,23 +318,16 @@ final class Recoveries {
   private void loadNow(List<Recovery.Source> sources, String refusal) {
     begin(0);
     rewrites.pause(true);
-    boolean[] failed = new boolean[1];
+    CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
     try {
-      new Recovery(
-              engine,
-              sources.iterator(),
-              failure -> {
-                failed[0] = failure != null;
-                if (failure != null) {
-                  log.error("loading failed: {}", failure.getMessage());
-                }
-              })
-          .runNow();
+      new Recovery(engine, sources.iterator(), result::complete).runNow();
     } finally {
       rewrites.pause(false);
       end();
     }
-    if (failed[0]) {
+    IOException failure = result.join();
+    if (failure != null) {
+      log.error("loading failed: {}", failure.getMessage());
       throw CommandError.of(refusal);
     }
   }

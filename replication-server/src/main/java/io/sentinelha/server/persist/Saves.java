@@ -8,7 +8,6 @@ import io.sentinelha.server.persist.file.NewFile;
 import io.sentinelha.server.persist.snapshot.Snapshots;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -120,8 +119,7 @@ final class Saves {
     lastTryMillis = engine.now();
     try {
       NewFile file = open();
-      snapshots.begin(
-          dumps.encoder(dumps.notes(false)), List.of(file), failure -> ended(failure, changes));
+      snapshots.begin(dumps.encoder(dumps.notes(false)), file, failure -> ended(failure, changes));
     } catch (IOException e) {
       log.error("{} could not be saved: {}", settings.dump(), e.toString());
       failed(true);

@@ -24,8 +24,6 @@ public final class Lzf {
 
   private int base;
 
-  public Lzf() {}
-
   /**
    * Compresses into {@code to}.
    *

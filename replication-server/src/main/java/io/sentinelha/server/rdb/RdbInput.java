@@ -226,7 +226,11 @@ public final class RdbInput {
         yield Numbers.text((short) ((buffer[at - 2] & 0xff) | buffer[at - 1] << 8));
       }
       case FIRST_SPECIAL + 2 -> Numbers.text(i32());
-      case FIRST_SPECIAL + 3 -> compressed();
+      case FIRST_SPECIAL + 3 -> {
+        long packed = length();
+        long plain = plainLength(packed);
+        yield decompress(packed, plain);
+      }
       default -> {
         if (first > FIRST_SPECIAL) {
           throw corrupt("unknown form of a string: " + first);
@@ -264,23 +268,15 @@ public final class RdbInput {
   private void compressed(RdbText into) throws IOException {
     long packed = length();
     long plain = plainLength(packed);
-    long start = offset();
     if (packed > end - at) {
-      into.set(decompress(bytes(packed), plain, start));
+      into.set(decompress(packed, plain));
       return;
     }
     byte[] text = into.room((int) plain);
     if (!Lzf.decompress(buffer, at, (int) packed, text, (int) plain)) {
-      throw new RdbException("damaged LZF data", start);
+      throw corrupt("damaged LZF data");
     }
     at += (int) packed;
-  }
-
-  private byte[] compressed() throws IOException {
-    long packed = length();
-    long plain = plainLength(packed);
-    long start = offset();
-    return decompress(bytes(packed), plain, start);
   }
 
   /** Reads and validates the uncompressed length, before any memory is allocated. */
@@ -299,9 +295,11 @@ public final class RdbInput {
     return plain;
   }
 
-  private static byte[] decompress(byte[] in, long plain, long start) throws RdbException {
+  private byte[] decompress(long packed, long plain) throws IOException {
+    long start = offset();
+    byte[] compressed = bytes(packed);
     byte[] out = new byte[(int) plain];
-    if (!Lzf.decompress(in, 0, in.length, out)) {
+    if (!Lzf.decompress(compressed, 0, compressed.length, out)) {
       throw new RdbException("damaged LZF data", start);
     }
     return out;

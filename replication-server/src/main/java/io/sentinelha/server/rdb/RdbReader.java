@@ -9,7 +9,6 @@ import io.sentinelha.server.store.Items;
 import io.sentinelha.server.store.Value;
 import java.io.IOException;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Parses a complete RDB file and passes its content to an {@link RdbVisitor}. */
 public final class RdbReader {
@@ -96,30 +95,26 @@ public final class RdbReader {
     if (type == Types.STRING) {
       in.string(keyText);
       in.string(text);
-      visit(
+      visitor.item(
           Items.string(
               new Slice(keyText.array(), 0, keyText.length()),
               new Slice(text.array(), 0, text.length()),
               expireAt,
-              false));
+              false),
+          idleSeconds,
+          frequency);
     } else {
       byte[] key = in.string();
       Value value = values.read(type, in);
       if (value == null) {
         visitor.empty(key);
       } else {
-        visit(new Entry(key, value, expireAt));
+        visitor.item(new Entry(key, value, expireAt), idleSeconds, frequency);
       }
     }
     expireAt = Items.NEVER;
     idleSeconds = RdbVisitor.UNKNOWN;
     frequency = RdbVisitor.UNKNOWN;
-  }
-
-  private void visit(@Nullable Object item) throws IOException {
-    if (item != null) {
-      visitor.item(item, idleSeconds, frequency);
-    }
   }
 
   /** Skips a module's auxiliary data: typed values, terminated by type 0. */

@@ -4,6 +4,7 @@ import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.Engine;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.replica.LostWrites;
@@ -44,7 +45,7 @@ final class Claims {
 
   private boolean hasWarned;
 
-  Claims(Replication.Parts parts, SyncedWrites synced) {
+  Claims(OwnParts parts, SyncedWrites synced) {
     this.engine = parts.engine();
     this.history = parts.history();
     this.ranking = parts.ranking();

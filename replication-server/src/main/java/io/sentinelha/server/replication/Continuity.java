@@ -6,11 +6,11 @@ import io.sentinelha.resp.Encoder;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.persist.file.StreamPosition;
 import io.sentinelha.server.persist.load.LoadListener;
-import io.sentinelha.server.replication.Replication.Parts;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.replica.EmptyMasters;
+import io.sentinelha.server.replication.replica.Upstream;
 import io.sentinelha.server.replication.stream.History;
-import io.sentinelha.server.replication.stream.ReplicationSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,17 +24,17 @@ final class Continuity implements LoadListener {
   private static final Logger log = LoggerFactory.getLogger(Continuity.class);
   private static final byte[] DEL = "DEL".getBytes(ISO_8859_1);
 
-  private final Parts parts;
-  private final ReplicationSettings settings;
+  private final OwnParts parts;
+  private final Upstream upstream;
   private final SyncedWrites synced;
   private final Claims claims;
   private final Encoder encoder = new Encoder();
 
-  Continuity(Parts parts, ReplicationSettings settings, SyncedWrites synced, Claims claims) {
+  Continuity(OwnParts parts, Upstream upstream, SyncedWrites synced, Claims claims) {
     this.synced = synced;
     this.claims = claims;
     this.parts = parts;
-    this.settings = settings;
+    this.upstream = upstream;
   }
 
   void register(Persistence persistence) {
@@ -45,11 +45,11 @@ final class Continuity implements LoadListener {
 
   /** The current position, or null if there is no backlog or the data does not match it exactly. */
   private @Nullable StreamPosition position() {
-    if (!parts.stream().exists() || !parts.upstream().isExact()) {
+    if (!parts.stream().exists() || !upstream.isExact()) {
       return null;
     }
     boolean isReplica = parts.engine().isReplica();
-    int database = isReplica ? parts.upstream().database() : parts.own().database();
+    int database = isReplica ? upstream.database() : parts.own().database();
     History history = parts.history();
     return new StreamPosition(
         history.id(), history.offset(), Math.max(0, database), history.offset());
@@ -84,20 +84,20 @@ final class Continuity implements LoadListener {
     parts.ranking().start(position, EmptyMasters.keysOf(parts.engine()) == 0);
     parts.participant().restarted(position);
     synced.started();
-    claims.start(parts.upstream().fencing().epoch());
+    claims.start(upstream.fencing().epoch());
   }
 
   private void goOnFrom(@Nullable StreamPosition position) {
     History history = parts.history();
     if (position == null) {
-      if (settings.syncReplicas.value() == 0) {
+      if (parts.settings().syncReplicas.value() == 0) {
         parts.stream().free();
         history.adopt(history.id(), 0);
       }
       return;
     }
     if (parts.engine().isReplica()) {
-      parts.upstream().restored(position);
+      upstream.restored(position);
       return;
     }
     if (!parts.stream().exists()) {

@@ -18,7 +18,6 @@ import io.sentinelha.server.replication.master.ReplicaSetKeeper;
 import io.sentinelha.server.replication.master.ReplicaWaits;
 import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.master.ShutdownWait;
-import io.sentinelha.server.replication.master.Supervisors;
 import io.sentinelha.server.replication.master.SyncedWrites;
 import io.sentinelha.server.replication.master.Terms;
 import io.sentinelha.server.replication.rank.Ranking;
@@ -30,6 +29,7 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import io.sentinelha.server.replication.view.Participant;
 import io.sentinelha.server.replication.wire.Dialer;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,20 +45,7 @@ public final class Replication implements CommandFamily {
 
   private final Persistence persistence;
   private final ReplicationSettings settings = new ReplicationSettings();
-  private @Nullable Parts parts;
-
-  /** The components that are created at registration, when the engine is available. */
-  record Parts(
-      Engine engine,
-      History history,
-      ReplicationStream stream,
-      OwnStream own,
-      Replicas replicas,
-      FullSyncs fullSyncs,
-      Failover failover,
-      Upstream upstream,
-      Ranking ranking,
-      Participant participant) {}
+  private @Nullable Upstream upstream;
 
   public Replication(Persistence persistence) {
     this.persistence = persistence;
@@ -76,40 +63,35 @@ public final class Replication implements CommandFamily {
         new FullSyncs(engine, settings, persistence, history, stream, own, replicas);
     Ranking ranking = new Ranking(persistence, history, settings);
     Participant participant = new Participant(engine, persistence, history, ranking, settings);
-    OwnParts ownParts =
+    OwnParts parts =
         new OwnParts(
-            settings, persistence, history, stream, own, replicas, fullSyncs, ranking, participant);
-    Upstream upstream = new Upstream(ownParts, engine);
-    Failover failover = upstream.failover();
-    Parts all =
-        new Parts(
             engine,
+            settings,
+            persistence,
             history,
             stream,
             own,
             replicas,
             fullSyncs,
-            failover,
-            upstream,
             ranking,
             participant);
-    parts = all;
+    Upstream upstream = new Upstream(parts);
+    Failover failover = upstream.failover();
+    this.upstream = upstream;
     settings.backlogSize.onChange(stream::trim);
     registry
         .table(Replication.class, "replication.txt")
-        .on("replicaof", upstream::replicaOf)
-        .on("slaveof", upstream::replicaOf)
         .on("failover", failover::failover)
-        .on("role", call -> ReplicationInfo.role(all, call))
-        .info("Replication", line -> ReplicationInfo.write(all, settings, line))
+        .on("role", call -> ReplicationInfo.role(parts, upstream, call))
+        .info("Replication", line -> ReplicationInfo.write(parts, upstream, line))
         .info("Memory", line -> ReplicationInfo.memory(stream, settings, line))
         .propagation(own);
     Acknowledgements acks = new Acknowledgements(engine, own);
-    ReplicaSetKeeper keeper = new ReplicaSetKeeper(engine, ownParts);
-    SyncedWrites synced = new SyncedWrites(engine, ownParts, acks, keeper);
+    ReplicaSetKeeper keeper = new ReplicaSetKeeper(parts);
+    SyncedWrites synced = new SyncedWrites(parts, acks, keeper);
     upstream.confirmsBy(synced::confirmed);
-    Claims claims = new Claims(all, synced);
-    SyncCommands commands = new SyncCommands(all, synced, claims);
+    Claims claims = new Claims(parts, synced);
+    SyncCommands commands = new SyncCommands(parts, upstream, synced, claims);
     registry
         .on("replconf", commands::replconf)
         .on("psync", commands::psync)
@@ -117,7 +99,7 @@ public final class Replication implements CommandFamily {
         .guard(Guard.Place.FEED, Replication::keepsToItself)
         .set(true);
     upstream.register(registry);
-    ViewCommands views = new ViewCommands(all, keeper);
+    ViewCommands views = new ViewCommands(parts, upstream, keeper);
     registry
         .on("replication|promise", views::promise)
         .on("replication|lead", views::lead)
@@ -125,27 +107,30 @@ public final class Replication implements CommandFamily {
         .on("replication|remove", views::remove)
         .cron(keeper::cron);
     replicas.onAck(afterScript(engine, keeper::commit));
-    Continuity continuity = new Continuity(all, settings, synced, claims);
+    Continuity continuity = new Continuity(parts, upstream, synced, claims);
     Supplier<String> term = () -> ranking.term(upstream.fencing().epoch(), upstream.wasPromoted());
-    Terms terms = new Terms(engine, ownParts, synced, term);
+    Terms terms = new Terms(parts, synced, term);
     settings.syncReplicas.onChange(terms::switched);
     settings.syncReplicas.onChange(keeper::cron); // A higher k applies to the very next write.
     registry
         .beforeStart(() -> continuity.register(persistence))
         .onRole(isReplica -> claims.forget())
         .endOfTurn(terms::endOfTurn);
-    registerWaits(registry, all, acks, synced);
+    registerWaits(registry, parts, failover, acks, synced);
   }
 
   private void registerWaits(
-      Registry registry, Parts all, Acknowledgements acks, SyncedWrites synced) {
-    Engine engine = all.engine();
-    Replicas replicas = all.replicas();
-    ReplicaWaits waits = new ReplicaWaits(engine, settings, replicas, acks);
-    ShutdownWait shutdown = new ShutdownWait(engine, settings, all.history(), all.own(), replicas);
-    HandOverWait handOver =
-        new HandOverWait(engine, settings, new Supervisors(engine), replicas, shutdown);
-    Upkeep upkeep = new Upkeep(all, settings);
+      Registry registry,
+      OwnParts parts,
+      Failover failover,
+      Acknowledgements acks,
+      SyncedWrites synced) {
+    Engine engine = parts.engine();
+    Replicas replicas = parts.replicas();
+    ReplicaWaits waits = new ReplicaWaits(parts, acks);
+    ShutdownWait shutdown = new ShutdownWait(parts);
+    HandOverWait handOver = new HandOverWait(parts, shutdown);
+    Upkeep upkeep = new Upkeep(parts, failover);
     settings.syncReplicas.onChange(synced::switched);
     Guard.Switch least =
         registry.guard(
@@ -154,7 +139,7 @@ public final class Replication implements CommandFamily {
     replicas.onAck(synced::check);
     replicas.onAck(afterScript(engine, waits::check));
     replicas.onAck(afterScript(engine, shutdown::check));
-    replicas.onAck(afterScript(engine, all.failover()::check));
+    replicas.onAck(afterScript(engine, failover::check));
     registry
         .on("wait", waits::waitForReplicas)
         .endDelay(handOver)
@@ -165,7 +150,7 @@ public final class Replication implements CommandFamily {
         .cron(shutdown::check)
         .cron(handOver::check)
         .onRole(handOver::changedRole)
-        .cron(all.failover()::check)
+        .cron(failover::check)
         .endOfTurn(acks::endOfTurn)
         .endOfTurn(replicas::endOfTurn);
   }
@@ -193,8 +178,7 @@ public final class Replication implements CommandFamily {
 
   /** Closes the link to the master and cancels full syncs, at shutdown. */
   public void close() {
-    parts().upstream().close();
-    parts().fullSyncs().close();
+    upstream().close();
   }
 
   /**
@@ -203,14 +187,10 @@ public final class Replication implements CommandFamily {
    * @param helper a thread dedicated to loading the master's RDB
    */
   public void connectBy(Dialer dialer, Executor helper) {
-    parts().upstream().connectBy(dialer, helper);
+    upstream().connectBy(dialer, helper);
   }
 
-  Parts parts() {
-    Parts all = parts;
-    if (all == null) {
-      throw new IllegalStateException("not registered");
-    }
-    return all;
+  private Upstream upstream() {
+    return Objects.requireNonNull(upstream, "not registered");
   }
 }

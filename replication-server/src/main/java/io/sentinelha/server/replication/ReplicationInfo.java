@@ -3,9 +3,11 @@ package io.sentinelha.server.replication;
 import io.sentinelha.quorum.view.Rank;
 import io.sentinelha.resp.Reply;
 import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.replication.Replication.Parts;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.master.Replica;
 import io.sentinelha.server.replication.rank.Ranking;
+import io.sentinelha.server.replication.replica.ReplicaInfo;
+import io.sentinelha.server.replication.replica.Upstream;
 import io.sentinelha.server.replication.stream.History;
 import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
@@ -17,11 +19,12 @@ final class ReplicationInfo {
 
   private ReplicationInfo() {}
 
-  static void write(Parts parts, ReplicationSettings settings, BiConsumer<String, Object> line) {
+  static void write(OwnParts parts, Upstream upstream, BiConsumer<String, Object> line) {
+    ReplicationSettings settings = parts.settings();
     boolean isReplica = parts.engine().isReplica();
     line.accept("role", isReplica ? "slave" : "master");
     if (isReplica) {
-      parts.upstream().info(line);
+      ReplicaInfo.write(upstream, parts, line);
     }
     List<Replica> replicas = parts.replicas().connected();
     line.accept("connected_slaves", replicas.size());
@@ -44,7 +47,7 @@ final class ReplicationInfo {
               + replica.lagSeconds());
     }
     History history = parts.history();
-    line.accept("master_failover_state", parts.failover().state());
+    line.accept("master_failover_state", upstream.failover().state());
     line.accept("master_replid", history.id());
     line.accept("master_replid2", history.previousId());
     line.accept("master_repl_offset", history.offset());
@@ -80,9 +83,9 @@ final class ReplicationInfo {
     line.accept("mem_total_replication_buffers", stream.length());
   }
 
-  static void role(Parts parts, Call call) {
+  static void role(OwnParts parts, Upstream upstream, Call call) {
     if (parts.engine().isReplica()) {
-      parts.upstream().role(call);
+      ReplicaInfo.role(upstream, parts, call);
       return;
     }
     List<Replica> online = parts.replicas().all().stream().filter(Replica::isOnline).toList();

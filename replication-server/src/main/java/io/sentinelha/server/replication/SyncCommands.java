@@ -10,9 +10,9 @@ import io.sentinelha.resp.server.Client;
 import io.sentinelha.resp.server.LinkRole;
 import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.Replication.Parts;
 import io.sentinelha.server.replication.master.Announcement;
 import io.sentinelha.server.replication.master.FullSyncs;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.master.Replica;
 import io.sentinelha.server.replication.master.Replicas;
 import io.sentinelha.server.replication.master.SyncedWrites;
@@ -44,14 +44,14 @@ final class SyncCommands {
   private final Claims claims;
   private final Participant participant;
 
-  SyncCommands(Parts parts, SyncedWrites synced, Claims claims) {
+  SyncCommands(OwnParts parts, Upstream upstream, SyncedWrites synced, Claims claims) {
     this.engine = parts.engine();
     this.history = parts.history();
     this.stream = parts.stream();
     this.replicas = parts.replicas();
     this.fullSyncs = parts.fullSyncs();
-    this.upstream = parts.upstream();
-    this.failover = parts.failover();
+    this.upstream = upstream;
+    this.failover = upstream.failover();
     this.synced = synced;
     this.claims = claims;
     this.participant = parts.participant();

@@ -1,8 +1,8 @@
 package io.sentinelha.server.replication;
 
 import io.sentinelha.server.engine.Engine;
-import io.sentinelha.server.replication.Replication.Parts;
-import io.sentinelha.server.replication.stream.ReplicationSettings;
+import io.sentinelha.server.replication.master.OwnParts;
+import io.sentinelha.server.replication.replica.Failover;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,14 +16,14 @@ final class Upkeep {
   private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
   private static final long SECOND_MILLIS = 1000;
 
-  private final Parts parts;
-  private final ReplicationSettings settings;
+  private final OwnParts parts;
+  private final Failover failover;
   private long lastMillis;
   private long seconds;
 
-  Upkeep(Parts parts, ReplicationSettings settings) {
+  Upkeep(OwnParts parts, Failover failover) {
     this.parts = parts;
-    this.settings = settings;
+    this.failover = failover;
   }
 
   /** Called every 100 ms. */
@@ -36,8 +36,8 @@ final class Upkeep {
     seconds++;
     if (!engine.isReplica()
         && !parts.replicas().all().isEmpty()
-        && !parts.failover().isActive()
-        && seconds % settings.pingPeriod.value() == 0) {
+        && !failover.isActive()
+        && seconds % parts.settings().pingPeriod.value() == 0) {
       parts.own().ping();
       parts.replicas().pumpNow();
     }
@@ -49,13 +49,13 @@ final class Upkeep {
 
   /** Frees the backlog after {@code repl-backlog-ttl} without replicas. */
   private void freeStream() {
-    long seconds = settings.backlogTtl.value();
+    long seconds = parts.settings().backlogTtl.value();
     long idle = parts.engine().now() - parts.replicas().noneSinceMillis();
     if (seconds == 0
         || parts.engine().isReplica()
         || !parts.stream().exists()
         || !parts.replicas().all().isEmpty()
-        || settings.syncReplicas.value() > 0
+        || parts.settings().syncReplicas.value() > 0
         || idle <= TimeUnit.SECONDS.toMillis(seconds)) {
       return;
     }

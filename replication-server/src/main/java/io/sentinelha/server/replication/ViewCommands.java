@@ -8,8 +8,9 @@ import io.sentinelha.quorum.view.View;
 import io.sentinelha.quorum.view.ViewText;
 import io.sentinelha.resp.CommandError;
 import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.replication.Replication.Parts;
+import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.master.ReplicaSetKeeper;
+import io.sentinelha.server.replication.replica.Upstream;
 import io.sentinelha.server.replication.view.Participant;
 import java.util.Optional;
 import java.util.function.Function;
@@ -27,12 +28,14 @@ final class ViewCommands {
       CommandError.of(
           "ERR replication.view cannot be written, so nothing has changed: see the log");
 
-  private final Parts parts;
+  private final OwnParts parts;
+  private final Upstream upstream;
   private final Participant participant;
   private final ReplicaSetKeeper keeper;
 
-  ViewCommands(Parts parts, ReplicaSetKeeper keeper) {
+  ViewCommands(OwnParts parts, Upstream upstream, ReplicaSetKeeper keeper) {
     this.parts = parts;
+    this.upstream = upstream;
     this.participant = parts.participant();
     this.keeper = keeper;
   }
@@ -40,11 +43,11 @@ final class ViewCommands {
   /** REPLICATION PROMISE term. */
   void promise(Call call) {
     Term term = argument(call, "term", ViewText::term);
-    ServerState before = participant.beforePromise(parts.upstream().fencing().epoch());
+    ServerState before = participant.beforePromise(upstream.fencing().epoch());
     ServerState after = before.promise(term).orElseThrow(() -> stale(term, before));
     if (!after.equals(before)) {
       require(participant.save(after));
-      parts.upstream().drop();
+      upstream.drop();
       parts.replicas().disconnectAll();
       log.warn("Promised term {} at rank {}", term, after.rankAt(participant.position()));
     }

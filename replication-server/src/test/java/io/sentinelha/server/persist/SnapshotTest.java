@@ -172,7 +172,7 @@ final class SnapshotTest {
       try (HelperThread helper = new HelperThread("helper", false)) {
         Snapshots snapshots = new Snapshots(server.engine, helper);
         Dumps dumps = new Dumps(server.engine, new PersistenceSettings());
-        snapshots.begin(dumps.encoder(dumps.notes(false)), List.of(slow), f -> said.add("over"));
+        snapshots.begin(dumps.encoder(dumps.notes(false)), slow, f -> said.add("over"));
         server.await(() -> syncing.getCount() == 0);
         snapshots.cancel();
         synced.countDown();

@@ -30,35 +30,31 @@ abstract class Batches implements RdbVisitor {
     size = 0;
   }
 
-  private void add(Object told) throws IOException {
-    batch[size++] = told;
+  private void add(Object element) throws IOException {
+    batch[size++] = element;
     if (size == MOST) {
       flush();
     }
   }
 
-  private void tell(Told told) throws IOException {
-    add(told);
-  }
-
   @Override
   public void aux(String name, byte[] value) throws IOException {
-    tell(visitor -> visitor.aux(name, value));
+    add((Told) visitor -> visitor.aux(name, value));
   }
 
   @Override
   public void database(long index) throws IOException {
-    tell(visitor -> visitor.database(index));
+    add((Told) visitor -> visitor.database(index));
   }
 
   @Override
   public void sizes(long keys) throws IOException {
-    tell(visitor -> visitor.sizes(keys));
+    add((Told) visitor -> visitor.sizes(keys));
   }
 
   @Override
   public void function(byte[] source) throws IOException {
-    tell(visitor -> visitor.function(source));
+    add((Told) visitor -> visitor.function(source));
   }
 
   @Override
@@ -66,12 +62,12 @@ abstract class Batches implements RdbVisitor {
     if (idleSeconds == UNKNOWN && frequency == UNKNOWN) {
       add(item);
     } else {
-      tell(visitor -> visitor.item(item, idleSeconds, frequency));
+      add((Told) visitor -> visitor.item(item, idleSeconds, frequency));
     }
   }
 
   @Override
   public void empty(byte[] key) throws IOException {
-    tell(visitor -> visitor.empty(key));
+    add((Told) visitor -> visitor.empty(key));
   }
 }

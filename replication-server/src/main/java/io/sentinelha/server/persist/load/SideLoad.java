@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -172,9 +171,8 @@ public final class SideLoad {
 
   /** The database that the master's replication stream has selected. */
   public int streamDatabase() {
-    Map<String, String> notes = loader.notes();
     try {
-      int number = Integer.parseInt(notes.getOrDefault("repl-stream-db", "0"));
+      int number = Integer.parseInt(loader.notes().getOrDefault("repl-stream-db", "0"));
       return number >= 0 && number < databases.size() ? number : 0;
     } catch (NumberFormatException e) {
       return 0; // The master will send SELECT before the first write.

@@ -27,7 +27,7 @@ final class Snapshot {
   private final Engine engine;
   private final Executor helper;
   private final SnapshotEncoder encoder;
-  private final FanOut out;
+  private final SnapshotOutput out;
   private final long delayMicros;
   private final List<Cut> cuts;
   private final Collector[] collectors;
@@ -45,7 +45,7 @@ final class Snapshot {
   private int encodedDatabase = -1;
 
   /** Starts a snapshot of the current data. */
-  Snapshot(Engine engine, Executor helper, SnapshotEncoder encoder, FanOut out) {
+  Snapshot(Engine engine, Executor helper, SnapshotEncoder encoder, SnapshotOutput out) {
     this.engine = engine;
     this.helper = helper;
     this.encoder = encoder;

@@ -3,7 +3,6 @@ package io.sentinelha.server.persist.snapshot;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.rdb.RdbOutput;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,6 @@ public final class Snapshots {
   private final Executor helper;
   private @Nullable Snapshot active;
   private @Nullable Listener listener;
-  private long keysTotal;
   private boolean scheduled;
 
   public Snapshots(Engine engine, Executor helper) {
@@ -41,16 +39,12 @@ public final class Snapshots {
 
   /** Starts a background snapshot of the current data. */
   public void begin(
-      Function<RdbOutput.Sink, SnapshotEncoder> encoder,
-      List<SnapshotOutput> outputs,
-      Listener whenOver) {
+      Function<RdbOutput.Sink, SnapshotEncoder> encoder, SnapshotOutput out, Listener whenOver) {
     if (active != null) {
       throw new IllegalStateException("a snapshot is in progress");
     }
-    FanOut out = new FanOut(outputs);
     active = new Snapshot(engine, helper, encoder.apply(out::write), out);
     listener = whenOver;
-    keysTotal = active.total();
     schedule();
   }
 
@@ -120,6 +114,6 @@ public final class Snapshots {
 
   /** The number of keys in the running snapshot, or 0. */
   public long keysTotal() {
-    return active == null ? 0 : keysTotal;
+    return active == null ? 0 : active.total();
   }
 }

@@ -27,8 +27,6 @@ public final class Announcement {
 
   public Term toldTerm = Term.NONE;
 
-  public Announcement() {}
-
   /** The replica's announced or observed host. */
   String host(Client client) {
     if (!ip.isEmpty()) {

@@ -40,16 +40,11 @@ public final class HandOverWait implements EndDelay {
   private long askedAt;
   private long endMillis;
 
-  public HandOverWait(
-      Engine engine,
-      ReplicationSettings settings,
-      Supervisors supervisors,
-      Replicas replicas,
-      ShutdownWait lastWait) {
-    this.engine = engine;
-    this.settings = settings;
-    this.supervisors = supervisors;
-    this.replicas = replicas;
+  public HandOverWait(OwnParts parts, ShutdownWait lastWait) {
+    this.engine = parts.engine();
+    this.settings = parts.settings();
+    this.supervisors = new Supervisors(engine);
+    this.replicas = parts.replicas();
     this.lastWait = lastWait;
   }
 

@@ -1,5 +1,6 @@
 package io.sentinelha.server.replication.master;
 
+import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.persist.Persistence;
 import io.sentinelha.server.replication.rank.Ranking;
 import io.sentinelha.server.replication.stream.History;
@@ -10,6 +11,7 @@ import io.sentinelha.server.replication.view.Participant;
 
 /** The replication components of this server that the master and replica roles share. */
 public record OwnParts(
+    Engine engine,
     ReplicationSettings settings,
     Persistence persistence,
     History history,

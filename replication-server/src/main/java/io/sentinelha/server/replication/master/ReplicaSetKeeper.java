@@ -26,8 +26,8 @@ public final class ReplicaSetKeeper {
   /** By member ID, the time since which the member has been disconnected. */
   private final Map<String, Long> absentSince = new HashMap<>();
 
-  public ReplicaSetKeeper(Engine engine, OwnParts parts) {
-    this.engine = engine;
+  public ReplicaSetKeeper(OwnParts parts) {
+    this.engine = parts.engine();
     this.parts = parts;
     this.participant = parts.participant();
   }

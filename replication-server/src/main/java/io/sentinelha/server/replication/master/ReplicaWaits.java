@@ -24,11 +24,10 @@ public final class ReplicaWaits {
   private final Acknowledgements acks;
   private final Set<Client> waiting = new LinkedHashSet<>();
 
-  public ReplicaWaits(
-      Engine engine, ReplicationSettings settings, Replicas replicas, Acknowledgements acks) {
-    this.engine = engine;
-    this.settings = settings;
-    this.replicas = replicas;
+  public ReplicaWaits(OwnParts parts, Acknowledgements acks) {
+    this.engine = parts.engine();
+    this.settings = parts.settings();
+    this.replicas = parts.replicas();
     this.acks = acks;
     engine.clients().onClose(waiting::remove);
   }

@@ -177,7 +177,7 @@ public final class Replicas {
     }
     if (history.offset() != pumpedTo) {
       pumpedTo = history.offset();
-      pump();
+      pumpNow();
     }
     for (int i = 0; i < all.size(); i++) {
       Client client = all.get(i).client();
@@ -192,7 +192,8 @@ public final class Replicas {
     }
   }
 
-  private void pump() {
+  /** Sends pending output now. */
+  public void pumpNow() {
     boolean more = false;
     for (Replica replica : all.toArray(Replica[]::new)) {
       more |= replica.pump(MOST_AT_ONCE);
@@ -214,12 +215,7 @@ public final class Replicas {
   private void pumpAgain() {
     pumpsSoon = false;
     engine.updateTime();
-    pump();
-  }
-
-  /** Sends pending output now. */
-  public void pumpNow() {
-    pump();
+    pumpNow();
   }
 
   /** Disconnects replicas that exceed {@code repl-timeout}. Runs once a second. */

@@ -27,17 +27,12 @@ public final class ShutdownWait implements EndDelay {
   private long endMillis;
   private long wantedOffset;
 
-  public ShutdownWait(
-      Engine engine,
-      ReplicationSettings settings,
-      History history,
-      OwnStream own,
-      Replicas replicas) {
-    this.engine = engine;
-    this.settings = settings;
-    this.history = history;
-    this.own = own;
-    this.replicas = replicas;
+  public ShutdownWait(OwnParts parts) {
+    this.engine = parts.engine();
+    this.settings = parts.settings();
+    this.history = parts.history();
+    this.own = parts.own();
+    this.replicas = parts.replicas();
   }
 
   @Override

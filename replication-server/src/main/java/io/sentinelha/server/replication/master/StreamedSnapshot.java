@@ -147,8 +147,7 @@ public final class StreamedSnapshot implements SnapshotOutput {
   }
 
   /** Queues the available chunks for each replica. */
-  public boolean distribute() {
-    boolean any = false;
+  public void distribute() {
     while (!ready.isEmpty() && longestQueue() < WINDOW) {
       Chunk next = ready.poll();
       if (next != null) {
@@ -156,11 +155,9 @@ public final class StreamedSnapshot implements SnapshotOutput {
         for (Share share : shares) {
           share.queue.add(next);
         }
-        any = true;
         handedOver = next.last;
       }
     }
-    return any;
   }
 
   private void done(Chunk chunk) {

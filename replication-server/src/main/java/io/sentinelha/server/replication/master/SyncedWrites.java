@@ -86,9 +86,8 @@ public final class SyncedWrites implements ReplyGate {
   private final Set<HeldReplies> settled = new LinkedHashSet<>();
   private boolean timed;
 
-  public SyncedWrites(
-      Engine engine, OwnParts parts, Acknowledgements acks, ReplicaSetKeeper keeper) {
-    this.engine = engine;
+  public SyncedWrites(OwnParts parts, Acknowledgements acks, ReplicaSetKeeper keeper) {
+    this.engine = parts.engine();
     this.settings = parts.settings();
     this.stream = parts.stream();
     this.history = parts.history();

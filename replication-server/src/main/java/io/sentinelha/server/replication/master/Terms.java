@@ -25,8 +25,8 @@ public final class Terms {
    *
    * @param term starts a term if there is none, and returns its text form
    */
-  public Terms(Engine engine, OwnParts parts, SyncedWrites synced, Supplier<String> term) {
-    this.engine = engine;
+  public Terms(OwnParts parts, SyncedWrites synced, Supplier<String> term) {
+    this.engine = parts.engine();
     this.parts = parts;
     this.synced = synced;
     this.term = term;

@@ -19,10 +19,10 @@ final class Connector {
   private final Engine engine;
   private @Nullable Dialer dialer;
 
-  Connector(OwnParts parts, Standing standing, Engine engine) {
+  Connector(OwnParts parts, Standing standing) {
     this.parts = parts;
     this.standing = standing;
-    this.engine = engine;
+    this.engine = parts.engine();
   }
 
   /** Sets the dialer; null at shutdown. */

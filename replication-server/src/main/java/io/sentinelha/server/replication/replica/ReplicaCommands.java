@@ -54,6 +54,8 @@ final class ReplicaCommands {
         });
     registry
         .table(ReplicaCommands.class, "replica.txt")
+        .on("replicaof", this::replicaOf)
+        .on("slaveof", this::replicaOf)
         .on("replication|demote", this::demote)
         .on("replication|epoch", ReplicaCommands::epoch)
         .on("replication|fence", this::fence)
@@ -63,7 +65,7 @@ final class ReplicaCommands {
   }
 
   private @Nullable CommandError mayWrite(Client client, Command command, Args args) {
-    return upstream.isReplica()
+    return parts.engine().isReplica()
             && parts.settings().readOnly.value()
             && Executor.changesData(client, command)
         ? READ_ONLY
@@ -71,7 +73,7 @@ final class ReplicaCommands {
   }
 
   private @Nullable CommandError mayRead(Client client, Command command, Args args) {
-    return upstream.isReplica()
+    return parts.engine().isReplica()
             && !parts.settings().serveStale.value()
             && !upstream.isLinkUp()
             && !fetches(client, command)
@@ -86,7 +88,7 @@ final class ReplicaCommands {
   }
 
   /** REPLICAOF host port, REPLICAOF NO ONE. */
-  void replicaOf(Call call) {
+  private void replicaOf(Call call) {
     Args args = call.args();
     OrderEpoch given = call.client().attachment(OrderEpoch.class);
     call.client().detach(OrderEpoch.class);
@@ -108,7 +110,7 @@ final class ReplicaCommands {
     // a retry or predate the fence, so it does not count as an operator's override.
     boolean byHand = given == null && !call.engine().isInTransaction();
     if (args.is(1, "NO") && args.is(2, "ONE")) {
-      if (upstream.isReplica()) {
+      if (parts.engine().isReplica()) {
         log.info(
             "MASTER MODE enabled (user request from '{}')", call.client().transport().remote());
         upstream.promote();
@@ -124,7 +126,7 @@ final class ReplicaCommands {
     if (given != null && upstream.fencing().isUp() && given.value() < upstream.fencing().epoch()) {
       throw stale(given.value());
     }
-    boolean sameAsNow = upstream.isReplica() && master.sameAs(upstream.master());
+    boolean sameAsNow = parts.engine().isReplica() && master.sameAs(upstream.master());
     boolean refuses = upstream.emptyMasters().hasRefused() || upstream.lostWrites().hasRefused();
     if (sameAsNow && !(byHand && (refuses || upstream.fencing().isUp()))) {
       log.info(
@@ -161,7 +163,7 @@ final class ReplicaCommands {
 
   private long epochOf(Call call) {
     long epoch = anyEpochOf(call);
-    if (!upstream.isReplica()) {
+    if (!parts.engine().isReplica()) {
       throw CommandError.of(
           "NOTREPLICA This server follows nobody, so there is nothing to fence it from");
     }
@@ -229,7 +231,7 @@ final class ReplicaCommands {
     if (upstream.failover().isActive()) {
       throw CommandError.of("ERR REPLICATION DEMOTE not allowed while failing over.");
     }
-    if (!upstream.isReplica()) {
+    if (!parts.engine().isReplica()) {
       if (epoch <= upstream.fencing().epoch()) {
         throw stale(epoch);
       }

@@ -1,7 +1,6 @@
 package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.server.engine.Call;
-import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.replication.master.OwnParts;
 import io.sentinelha.server.replication.replica.ReplicaOf.Master;
 import io.sentinelha.server.replication.wire.IncomingDump;
@@ -9,17 +8,16 @@ import java.util.Locale;
 import java.util.function.BiConsumer;
 
 /** Builds a replica's part of INFO replication, and its reply to ROLE. */
-final class ReplicaInfo {
+public final class ReplicaInfo {
 
   private ReplicaInfo() {}
 
-  static void write(
-      Engine engine, Upstream upstream, OwnParts parts, BiConsumer<String, Object> line) {
+  public static void write(Upstream upstream, OwnParts parts, BiConsumer<String, Object> line) {
     Master master = upstream.master();
     MasterLink link = upstream.link();
     boolean isUp = upstream.isLinkUp();
     long offset = parts.history().offset();
-    long now = engine.now();
+    long now = parts.engine().now();
     line.accept("master_host", master == null ? "" : master.host());
     line.accept("master_port", master == null ? 0 : master.port());
     line.accept("master_link_status", isUp ? "up" : "down");
@@ -67,7 +65,7 @@ final class ReplicaInfo {
     line.accept("master_sync_last_io_seconds_ago", (now - link.lastReadMillis()) / 1000);
   }
 
-  static void role(Upstream upstream, OwnParts parts, Call call) {
+  public static void role(Upstream upstream, OwnParts parts, Call call) {
     Master master = upstream.master();
     MasterLink link = upstream.link();
     boolean isUp = upstream.isLinkUp();

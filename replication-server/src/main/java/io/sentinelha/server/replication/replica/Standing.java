@@ -26,9 +26,9 @@ final class Standing {
   /** The database that the stream has selected at the current offset. */
   private int database;
 
-  Standing(OwnParts parts, Engine engine) {
+  Standing(OwnParts parts) {
     this.parts = parts;
-    this.engine = engine;
+    this.engine = parts.engine();
   }
 
   /** Whether a partial resync may be requested. */

@@ -1,7 +1,6 @@
 package io.sentinelha.server.replication.replica;
 
 import io.sentinelha.resp.server.Client;
-import io.sentinelha.server.engine.Call;
 import io.sentinelha.server.engine.Engine;
 import io.sentinelha.server.engine.Registry;
 import io.sentinelha.server.persist.file.StreamPosition;
@@ -13,7 +12,6 @@ import io.sentinelha.server.replication.wire.Dialer;
 import io.sentinelha.server.replication.wire.IncomingDump;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +40,6 @@ public final class Upstream implements MasterLinkOwner {
   private final Connector connector;
   private final Fetch fetch;
   private final Retries retries;
-  private final ReplicaCommands commands;
   private @Nullable Executor helper;
   private @Nullable MasterLink link;
 
@@ -67,18 +64,17 @@ public final class Upstream implements MasterLinkOwner {
   /** Whether the last acknowledgement was held back, because the files were not ready. */
   private boolean owesAck;
 
-  public Upstream(OwnParts parts, Engine engine) {
+  public Upstream(OwnParts parts) {
     this.parts = parts;
-    this.engine = engine;
+    this.engine = parts.engine();
     this.emptyMasters = new EmptyMasters(engine, parts.settings());
     this.lostWrites = new LostWrites(engine, parts.settings(), parts.ranking());
-    this.standing = new Standing(parts, engine);
+    this.standing = new Standing(parts);
     this.missedCommand = new MissedCommand(engine);
     this.retries = new Retries(engine);
     this.fencing = new Fencing(parts.persistence());
-    this.connector = new Connector(parts, standing, engine);
+    this.connector = new Connector(parts, standing);
     this.fetch = new Fetch(this, connector, parts, standing);
-    this.commands = new ReplicaCommands(parts, this);
     this.failover = new Failover(engine, parts.history(), parts.replicas(), this);
   }
 
@@ -88,7 +84,7 @@ public final class Upstream implements MasterLinkOwner {
 
   public void register(Registry registry) {
     registry.setting(replicaOf);
-    commands.register(registry);
+    new ReplicaCommands(parts, this).register(registry);
     registry.beforeStart(this::start);
     registry.cron(this::cron);
     parts.settings().syncReplicas.onChange(this::relink);
@@ -109,10 +105,11 @@ public final class Upstream implements MasterLinkOwner {
     confirmed = offset;
   }
 
-  /** Closes all links at shutdown. */
+  /** Closes all links and cancels full syncs, at shutdown. */
   public void close() {
     connector.use(null);
     drop();
+    parts.fullSyncs().close();
   }
 
   /** Reconnects after sync-replicas is toggled, because only then is the member ID sent. */
@@ -136,10 +133,6 @@ public final class Upstream implements MasterLinkOwner {
   }
 
   // --- State ---
-
-  boolean isReplica() {
-    return engine.isReplica();
-  }
 
   public boolean wasPromoted() {
     return wasPromoted;
@@ -200,26 +193,12 @@ public final class Upstream implements MasterLinkOwner {
     standing.restored(position);
   }
 
-  public void replicaOf(Call call) {
-    commands.replicaOf(call);
-  }
-
   /** Sends REPLCONF ACK if the link is up. */
   public void acknowledge() {
     MasterLink current = link;
     if (current != null && current.isUp()) {
       current.acknowledge();
     }
-  }
-
-  /** Writes a replica's INFO fields between role and connected_slaves. */
-  public void info(BiConsumer<String, Object> line) {
-    ReplicaInfo.write(engine, this, parts, line);
-  }
-
-  /** Writes a replica's reply to ROLE. */
-  public void role(Call call) {
-    ReplicaInfo.role(this, parts, call);
   }
 
   // --- Roles ---

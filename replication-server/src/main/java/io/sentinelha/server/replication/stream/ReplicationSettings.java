@@ -5,6 +5,7 @@ import io.sentinelha.resp.config.LongSetting;
 import io.sentinelha.resp.config.Setting;
 import io.sentinelha.resp.config.TextSetting;
 import io.sentinelha.server.engine.Registry;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The replication configuration directives. */
@@ -12,65 +13,74 @@ public final class ReplicationSettings {
 
   private static final long MOST = Integer.MAX_VALUE;
 
+  private final List<Setting> all = new ArrayList<>();
+
   // --- As a master ---
 
   public final LongSetting backlogSize =
-      LongSetting.memory("repl-backlog-size", 1 << 20, 1, Long.MAX_VALUE);
+      add(LongSetting.memory("repl-backlog-size", 1 << 20, 1, Long.MAX_VALUE));
 
   /** In seconds; 0 keeps the backlog forever. */
-  public final LongSetting backlogTtl = LongSetting.of("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE);
+  public final LongSetting backlogTtl =
+      add(LongSetting.of("repl-backlog-ttl", 3600, 0, Long.MAX_VALUE));
 
-  public final LongSetting pingPeriod = LongSetting.of("repl-ping-replica-period", 10, 1, MOST);
-  public final BoolSetting diskless = new BoolSetting("repl-diskless-sync", true);
-  public final LongSetting disklessDelay = LongSetting.of("repl-diskless-sync-delay", 5, 0, MOST);
+  public final LongSetting pingPeriod =
+      add(LongSetting.of("repl-ping-replica-period", 10, 1, MOST));
+  public final BoolSetting diskless = add(new BoolSetting("repl-diskless-sync", true));
+  public final LongSetting disklessDelay =
+      add(LongSetting.of("repl-diskless-sync-delay", 5, 0, MOST));
   public final LongSetting disklessMost =
-      LongSetting.of("repl-diskless-sync-max-replicas", 0, 0, MOST);
-  public final LongSetting minReplicas = LongSetting.of("min-replicas-to-write", 0, 0, MOST);
-  public final LongSetting maxLag = LongSetting.of("min-replicas-max-lag", 10, 0, MOST);
-  public final LongSetting shutdownTimeout = LongSetting.of("shutdown-timeout", 10, 0, MOST);
+      add(LongSetting.of("repl-diskless-sync-max-replicas", 0, 0, MOST));
+  public final LongSetting minReplicas = add(LongSetting.of("min-replicas-to-write", 0, 0, MOST));
+  public final LongSetting maxLag = add(LongSetting.of("min-replicas-max-lag", 10, 0, MOST));
+  public final LongSetting shutdownTimeout = add(LongSetting.of("shutdown-timeout", 10, 0, MOST));
 
   /** Whether a master asks its supervisors to promote a replica before it shuts down. */
-  public final BoolSetting handsOver = new BoolSetting("hand-over-on-shutdown", true);
+  public final BoolSetting handsOver = add(new BoolSetting("hand-over-on-shutdown", true));
 
   /** How many replicas must acknowledge a write before the client gets the reply; 0 = none. */
-  public final LongSetting syncReplicas = LongSetting.of("sync-replicas", 0, 0, MOST);
+  public final LongSetting syncReplicas = add(LongSetting.of("sync-replicas", 0, 0, MOST));
 
   /** Milliseconds after which a held reply becomes an UNCONFIRMED error. */
-  public final LongSetting syncTimeout = LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST);
+  public final LongSetting syncTimeout =
+      add(LongSetting.of("sync-replicas-timeout", 10_000, 1, MOST));
 
   /** Seconds after which an absent replica leaves the replica set; 0 = never. */
-  public final LongSetting memberTimeout = LongSetting.of("sync-member-timeout", 60, 0, MOST);
+  public final LongSetting memberTimeout = add(LongSetting.of("sync-member-timeout", 60, 0, MOST));
 
   /** Whether, with sync-replicas, replies that reveal data wait for replicas too. */
-  public final BoolSetting syncReads = new BoolSetting("sync-reads", false);
+  public final BoolSetting syncReads = add(new BoolSetting("sync-reads", false));
 
   // --- On both sides ---
 
   /** Seconds of silence after which a link is closed. */
-  public final LongSetting timeout = LongSetting.of("repl-timeout", 60, 1, MOST);
+  public final LongSetting timeout = add(LongSetting.of("repl-timeout", 60, 1, MOST));
 
   // --- As a replica ---
 
-  public final TextSetting masterUser = TextSetting.of("masteruser", "");
-  public final TextSetting masterAuth = TextSetting.of("masterauth", "");
+  public final TextSetting masterUser = add(TextSetting.of("masteruser", ""));
+  public final TextSetting masterAuth = add(TextSetting.of("masterauth", ""));
   public final TextSetting disklessLoad =
-      TextSetting.oneOf("repl-diskless-load", "disabled", "disabled", "on-empty-db", "swapdb");
-  public final LongSetting priority = LongSetting.of("replica-priority", 100, 0, MOST);
-  public final TextSetting sourceAddress = TextSetting.of("bind-source-addr", "");
-  public final TextSetting announceIp = TextSetting.of("replica-announce-ip", "");
-  public final LongSetting announcePort = LongSetting.of("replica-announce-port", 0, 0, 65_535);
-  public final BoolSetting announced = new BoolSetting("replica-announced", true);
-  public final BoolSetting readOnly = new BoolSetting("replica-read-only", true);
-  public final BoolSetting serveStale = new BoolSetting("replica-serve-stale-data", true);
-  final BoolSetting ignoreDiskErrors = new BoolSetting("replica-ignore-disk-write-errors", false);
+      add(TextSetting.oneOf("repl-diskless-load", "disabled", "disabled", "on-empty-db", "swapdb"));
+  public final LongSetting priority = add(LongSetting.of("replica-priority", 100, 0, MOST));
+  public final TextSetting sourceAddress = add(TextSetting.of("bind-source-addr", ""));
+  public final TextSetting announceIp = add(TextSetting.of("replica-announce-ip", ""));
+  public final LongSetting announcePort =
+      add(LongSetting.of("replica-announce-port", 0, 0, 65_535));
+  public final BoolSetting announced = add(new BoolSetting("replica-announced", true));
+  public final BoolSetting readOnly = add(new BoolSetting("replica-read-only", true));
+  public final BoolSetting serveStale = add(new BoolSetting("replica-serve-stale-data", true));
+  final BoolSetting ignoreDiskErrors =
+      add(new BoolSetting("replica-ignore-disk-write-errors", false));
 
   /** Whether a replica with data refuses a full sync from an empty master. */
-  public final BoolSetting refuseEmptyMaster = new BoolSetting("replica-refuse-empty-master", true);
+  public final BoolSetting refuseEmptyMaster =
+      add(new BoolSetting("replica-refuse-empty-master", true));
 
   /** Whether to delete the RDB file of a full sync if persistence is disabled. */
-  public final BoolSetting deleteSynced = new BoolSetting("rdb-del-sync-files", false);
+  public final BoolSetting deleteSynced = add(new BoolSetting("rdb-del-sync-files", false));
 
-  public final BoolSetting tls = new BoolSetting("tls-replication", false);
+  public final BoolSetting tls = add(new BoolSetting("tls-replication", false));
 
   public ReplicationSettings() {
     pingPeriod.alias("repl-ping-slave-period");
@@ -85,38 +95,12 @@ public final class ReplicationSettings {
     serveStale.alias("slave-serve-stale-data");
   }
 
+  private <S extends Setting> S add(S setting) {
+    all.add(setting);
+    return setting;
+  }
+
   public void register(Registry registry) {
-    List<Setting> all =
-        List.of(
-            backlogSize,
-            backlogTtl,
-            pingPeriod,
-            diskless,
-            disklessDelay,
-            disklessMost,
-            minReplicas,
-            maxLag,
-            shutdownTimeout,
-            handsOver,
-            syncReplicas,
-            syncTimeout,
-            memberTimeout,
-            syncReads,
-            timeout,
-            masterUser,
-            masterAuth,
-            disklessLoad,
-            priority,
-            sourceAddress,
-            announceIp,
-            announcePort,
-            announced,
-            readOnly,
-            serveStale,
-            ignoreDiskErrors,
-            refuseEmptyMaster,
-            deleteSynced,
-            tls);
     all.forEach(registry::setting);
     // Accepted for compatibility: here a flush is always immediate, and TCP_NODELAY is always on.
     registry.setting(new BoolSetting("replica-lazy-flush", false).alias("slave-lazy-flush"));

@@ -32,8 +32,6 @@ public final class ReplicationStream {
   /** The total bytes in all blocks. */
   private long length;
 
-  private long cursors;
-
   private static final class Block {
     private final byte[] bytes;
 
@@ -208,10 +206,6 @@ public final class ReplicationStream {
     return new Cursor(block, other.at);
   }
 
-  long cursors() {
-    return cursors;
-  }
-
   /** A read position. The stream from there on is retained until the cursor is closed. */
   public final class Cursor {
     private @Nullable Block block;
@@ -221,7 +215,6 @@ public final class ReplicationStream {
       this.block = block;
       this.at = at;
       block.cursors++;
-      cursors++;
     }
 
     /** The offset of the next byte. */
@@ -263,7 +256,6 @@ public final class ReplicationStream {
       Block here = block;
       if (here != null) {
         here.cursors--;
-        cursors--;
         block = null;
         trim();
       }

@@ -11,8 +11,6 @@ public final class LineBuffer {
   private long sinceMillis;
   private @Nullable String complete;
 
-  public LineBuffer() {}
-
   /** Consumes bytes up to the end of the line. Returns the index of the first unconsumed byte. */
   public int take(byte[] bytes, int from, int to, long nowMillis) {
     complete = null;

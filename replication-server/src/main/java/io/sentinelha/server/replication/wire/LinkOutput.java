@@ -12,8 +12,6 @@ public final class LinkOutput {
   private final Encoder encoder = new Encoder();
   private @Nullable MasterWire wire;
 
-  public LinkOutput() {}
-
   /** Sets the connection. Output before that is dropped. */
   public void to(MasterWire connection) {
     wire = connection;
