@@ -108,7 +108,7 @@ public final class DataServer implements AutoCloseable {
       config.warnings().forEach(log::warn);
       Set<String> unheeded = config.unheeded(engine.settings());
       if (!unheeded.isEmpty()) {
-        log.info("Taken, and without effect here: {}", String.join(", ", unheeded));
+        log.info("Directives accepted but ignored by this server: {}", String.join(", ", unheeded));
       }
       open(engine);
       NetServer net = new NetServer(group, engine, sockets, lookAhead());
@@ -151,7 +151,7 @@ public final class DataServer implements AutoCloseable {
     } catch (IOException e) {
       // The message of a subclass is only a file name, so show the exception type too.
       Object why = e.getClass() == IOException.class ? e.getMessage() : e;
-      throw ConfigException.of("the data cannot be loaded: " + why);
+      throw ConfigException.of("cannot load the data files: " + why);
     }
   }
 
@@ -188,7 +188,7 @@ public final class DataServer implements AutoCloseable {
         () -> {
           CommandError refusal = engine.end(process.wishAtSignal());
           if (refusal != null) {
-            log.warn("the server does not end: {}", refusal.text());
+            log.warn("Shutdown failed: {}", refusal.text());
           }
         });
   }

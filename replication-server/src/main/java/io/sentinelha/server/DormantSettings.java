@@ -61,7 +61,10 @@ final class DormantSettings {
   }
 
   private void cluster() {
-    only("cluster-enabled", "no", "cluster mode is not there: say no, or use redis-server");
+    only(
+        "cluster-enabled",
+        "no",
+        "cluster mode is not supported: set it to no, or use redis-server");
     flag("cluster-allow-pubsubshard-when-down", true);
     flag("cluster-allow-reads-when-down", false);
     flag("cluster-allow-replica-migration", true);
@@ -123,6 +126,6 @@ final class DormantSettings {
     add(TextSetting.oneOf("enable-module-command", "no", "no", "yes", "local"));
     text("ignore-warnings", "");
     number("socket-mark-id", 0, 0, 4_294_967_295L);
-    only("loadmodule", "", "modules cannot be loaded: leave it out, or use redis-server");
+    only("loadmodule", "", "modules are not supported: remove the directive, or use redis-server");
   }
 }

@@ -65,18 +65,19 @@ final class ShortTurns {
       asking.setDaemon(true);
       asking.start();
     } catch (IOException | RuntimeException e) {
-      log.debug("no short turns: {}", e.toString()); // Not Linux, or /proc is hidden.
+      log.debug(
+          "Cannot request a short time slice: {}", e.toString()); // Not Linux, or /proc is hidden.
     }
   }
 
   private static void ask(long call, Path owner) {
-    log.debug("short turns of the owner: {}", request(call, owner));
+    log.debug("Short time slice for the event loop: {}", request(call, owner));
     try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
       for (Path thread : threads.filter(ShortTurns::pausesOthers).toList()) {
-        log.debug("short turns of the runtime: {}", request(call, thread));
+        log.debug("Short time slice for the JVM's GC thread: {}", request(call, thread));
       }
     } catch (IOException | RuntimeException e) {
-      log.debug("no short turns of the runtime: {}", e.toString());
+      log.debug("Cannot request a short time slice for the JVM's GC thread: {}", e.toString());
     }
   }
 
@@ -94,7 +95,7 @@ final class ShortTurns {
       String stat = Files.readString(thread.resolve("stat"), ISO_8859_1);
       String[] words = stat.substring(stat.lastIndexOf(')') + 1).trim().split(" ");
       if (!words[POLICY_WORD].equals("0")) {
-        return "somebody has given it another policy: " + words[POLICY_WORD];
+        return "skipped, the thread has scheduling policy " + words[POLICY_WORD];
       }
       ByteBuffer attributes = ByteBuffer.allocate(ATTRIBUTES).order(ByteOrder.nativeOrder());
       attributes.putInt(ATTRIBUTES);
@@ -102,7 +103,7 @@ final class ShortTurns {
       attributes.putInt(NICE_AT, Integer.parseInt(words[NICE_WORD]));
       attributes.putLong(RUNTIME_AT, SLICE_NANOS);
       long id = Long.parseLong(String.valueOf(thread.getFileName()));
-      return "the system says " + call(call, id, attributes);
+      return "sched_setattr returned " + call(call, id, attributes);
     } catch (Throwable e) { // An older or hardened system: keep the default slice.
       return e.toString();
     }

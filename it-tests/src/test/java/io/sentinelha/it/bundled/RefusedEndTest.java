@@ -24,7 +24,7 @@ final class RefusedEndTest {
       await().until(() -> server.output().contains("Ready to accept"));
       Path dump = Files.createDirectory(folder.resolve("dump.rdb"));
       ProcessHandle.of(server.pid()).orElseThrow().destroy();
-      await().until(() -> server.output().contains("does not end"));
+      await().until(() -> server.output().contains("Shutdown failed"));
       Files.delete(dump);
       assertThat(server.terminate(20)).isZero();
       assertThat(dump).isRegularFile();

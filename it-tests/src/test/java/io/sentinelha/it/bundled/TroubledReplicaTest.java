@@ -83,7 +83,7 @@ final class TroubledReplicaTest {
         }
       }
 
-      assertThat(replica.output()).contains("what cannot be appended is dropped");
+      assertThat(replica.output()).contains("the buffer is full, so it is discarded");
     }
   }
 }

@@ -82,7 +82,7 @@ public final class Ending {
     }
     CommandError refusal = engine.endNow(wish);
     if (refusal != null) {
-      log.warn("the server does not end: {}", refusal.text());
+      log.warn("Shutdown failed: {}", refusal.text());
       abort();
     }
   }

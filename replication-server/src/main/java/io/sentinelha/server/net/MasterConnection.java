@@ -123,7 +123,7 @@ final class MasterConnection extends ChannelInboundHandlerAdapter implements Mas
       server.interlude().postpone(ctx.channel(), () -> channelInactive(ctx));
       return;
     }
-    failed(problem == null ? "the other end has closed the connection" : problem);
+    failed(problem == null ? "connection closed by peer" : problem);
   }
 
   // --- MasterWire ---

@@ -80,7 +80,7 @@ public final class MasterDialer implements Dialer {
   private void connect(MasterConnection connection, Deque<InetAddress> addresses, Route route) {
     InetAddress address = addresses.poll();
     if (address == null || connection.isGivenUp()) {
-      connection.failed("no address of it is known");
+      connection.failed("cannot resolve the host name");
       return;
     }
     @Nullable SslContext context;
@@ -115,7 +115,7 @@ public final class MasterDialer implements Dialer {
     if (!route.source().isEmpty()) {
       InetAddress source = NetUtil.createInetAddressFromIpAddressString(route.source());
       if (source == null) {
-        connection.failed("bind-source-addr is no IP address");
+        connection.failed("bind-source-addr is not an IP address");
         return;
       }
       bootstrap.localAddress(source, 0);

@@ -112,7 +112,7 @@ public final class MigrateCommand {
     }
     InetAddress address = NetUtil.createInetAddressFromIpAddressString(source.get());
     if (address == null) {
-      throw CommandError.of("ERR bind-source-addr is no IP address");
+      throw CommandError.of("ERR bind-source-addr is not an IP address");
     }
     return channel.bind(new InetSocketAddress(address, 0));
   }
@@ -121,12 +121,13 @@ public final class MigrateCommand {
     Setting tls = call.engine().settings().find("tls-cluster");
     if (tls != null && tls.get().equals("yes")) {
       throw CommandError.of(
-          "ERR tls-cluster asks for TLS, which MIGRATE lacks here: use DUMP and RESTORE");
+          "ERR tls-cluster is set, but MIGRATE does not support TLS on this server: use"
+              + " DUMP and RESTORE");
     }
     try {
       return new InetSocketAddress(args.text(1), Integer.parseInt(args.text(2)));
     } catch (IllegalArgumentException e) {
-      throw new IOException("no port", e);
+      throw new IOException("invalid port", e);
     }
   }
 

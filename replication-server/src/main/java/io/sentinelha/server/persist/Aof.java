@@ -228,7 +228,7 @@ final class Aof implements Propagation {
     try {
       to.sync(size);
     } catch (ClosedChannelException e) {
-      log.debug("{} was closed meanwhile, and synced before", to.path());
+      log.debug("{} was already synced and closed", to.path());
     } catch (IOException e) {
       log.error("syncing {} failed: {}", to.path(), e.toString());
       syncError = String.valueOf(e.getMessage());

@@ -47,7 +47,7 @@ final class AofFiles {
     // Redis writes the manifest first, and may have crashed before moving the file.
     boolean isBegun = manifest.equals(upgraded) && !Files.exists(target);
     if ((manifest.isEmpty() || isBegun) && Files.isRegularFile(old)) {
-      log.info("{} becomes the base of an append-only file with a manifest", old);
+      log.info("{} is being converted to the base file of a multi-part AOF", old);
       makeFolder();
       if (!Files.exists(target)) {
         Files.createLink(target, old);

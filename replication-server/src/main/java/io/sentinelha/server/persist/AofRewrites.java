@@ -117,7 +117,7 @@ final class AofRewrites {
     } else if (!begin()) {
       aof.use(null);
       isFirst = false;
-      throw new IOException("the append-only file cannot be begun");
+      throw new IOException("cannot start the initial AOF rewrite");
     }
   }
 
@@ -147,7 +147,7 @@ final class AofRewrites {
         aof.makeSafe();
       }
     } catch (IOException e) {
-      log.error("the append-only file could not be closed in good order: {}", e.toString());
+      log.error("Cannot sync and close the AOF: {}", e.toString());
     }
     aof.use(null);
   }
@@ -162,8 +162,8 @@ final class AofRewrites {
       }
     } catch (IOException e) {
       log.error(
-          "the append-only file cannot be begun for the data of the master: {}; it is off now,"
-              + " CONFIG SET appendonly yes turns it on",
+          "Cannot start a new AOF: {}. The AOF is now disabled; fix the cause, then run"
+              + " CONFIG SET appendonly yes",
           e.toString());
     }
   }
@@ -327,7 +327,8 @@ final class AofRewrites {
   void cron() {
     if (engine.isReplica() && aof.isOverrun()) { // A master refuses writes instead.
       log.error(
-          "what cannot be appended is dropped: the files stay behind until a rewrite succeeds");
+          "AOF writes keep failing and the buffer is full, so it is discarded. The AOF is"
+              + " out of date until a rewrite succeeds; check the disk");
       restart();
     }
     if (snapshots.isActive() || engine.keys().isLoading()) {

@@ -232,7 +232,7 @@ public final class Persistence implements CommandFamily {
           keepNow(load, file.path(), changes);
         }
       }
-      default -> log.debug("nothing is kept of the dump of the master");
+      default -> log.debug("The master's RDB was not kept on disk");
     }
   }
 
@@ -247,7 +247,8 @@ public final class Persistence implements CommandFamily {
       parts().saves().received(changes);
     } catch (IOException e) {
       log.error(
-          "{} with the data of the master cannot become {}: {}; the next save will replace it",
+          "Cannot rename the master's RDB {} to {}: {}. That file is out of date until"
+              + " the next save",
           file,
           settings.dump(),
           e.toString());

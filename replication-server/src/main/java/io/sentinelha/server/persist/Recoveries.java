@@ -249,7 +249,7 @@ final class Recoveries {
 
   private LoadStage appended(Path path, Client client, boolean isLast) throws IOException {
     if (!Files.exists(path)) {
-      throw new IOException(path + ": the manifest names it, and it is not there");
+      throw new IOException(path + ": the AOF manifest lists this file, but it does not exist");
     }
     boolean mayBeCut = isLast && settings.loadTruncated.value();
     if (!isDump(path)) {

@@ -49,7 +49,7 @@ public final class DumpPayload {
       }
       finish(out);
     } catch (IOException e) {
-      throw new IllegalStateException("an array cannot be written to", e);
+      throw new IllegalStateException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }
@@ -65,7 +65,7 @@ public final class DumpPayload {
       }
       finish(out);
     } catch (IOException e) {
-      throw new IllegalStateException("an array cannot be written to", e);
+      throw new IllegalStateException("writing to a byte array failed", e);
     }
     return bytes.toByteArray();
   }
@@ -104,7 +104,7 @@ public final class DumpPayload {
     List<byte[]> sources = new ArrayList<>();
     while (in.remaining() > 0) {
       if (in.u8() != Types.FUNCTION) {
-        throw in.corrupt("this is no library of functions");
+        throw in.corrupt("expected a function library");
       }
       sources.add(in.string());
     }
@@ -133,7 +133,7 @@ public final class DumpPayload {
       item = value == null ? null : new Entry(key.toArray(), value, expireAt);
     }
     if (in.remaining() != 0) {
-      throw in.corrupt(in.remaining() + " bytes too many");
+      throw in.corrupt(in.remaining() + " trailing bytes after the value");
     }
     return item;
   }

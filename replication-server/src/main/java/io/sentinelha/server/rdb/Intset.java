@@ -14,7 +14,7 @@ final class Intset extends Packed {
     super("intset", in.offset(), in.string());
     width = bytes.length < HEADER ? 0 : i32(0);
     if ((width != 2 && width != 4 && width != 8) || u32(4) * width != bytes.length - HEADER) {
-      throw corrupt("its width or its length is wrong");
+      throw corrupt("invalid element width or length");
     }
     at = HEADER;
   }
@@ -26,7 +26,7 @@ final class Intset extends Packed {
     }
     long value = width == 2 ? i16(at) : width == 4 ? i32(at) : i64(at);
     if (at > HEADER && value <= before) {
-      throw corrupt("the numbers do not ascend");
+      throw corrupt("the integers are not in ascending order");
     }
     found(value);
     before = value;

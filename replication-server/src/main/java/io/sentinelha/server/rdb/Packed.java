@@ -75,7 +75,7 @@ abstract class Packed {
       return number;
     }
     if (!Numbers.isNumber(bytes, start, length)) {
-      throw corrupt("a whole number was expected");
+      throw corrupt("expected an integer");
     }
     return Numbers.parse(bytes, start, length, CommandError.NOT_AN_INTEGER);
   }
@@ -93,7 +93,7 @@ abstract class Packed {
   /** Throws unless {@code count} bytes remain before the terminator. */
   final void need(long count) throws RdbException {
     if (count > bytes.length - 1L - at) {
-      throw corrupt("an element reaches behind the end");
+      throw corrupt("an element extends past the end");
     }
   }
 

@@ -152,7 +152,7 @@ public final class RdbInput {
       throw corrupt("a string of " + Long.toUnsignedString(count) + " bytes is too long");
     }
     if (count > remaining()) {
-      throw corrupt("a string of " + count + " bytes, and only " + remaining() + " are left");
+      throw corrupt("a string of " + count + " bytes, but only " + remaining() + " remain");
     }
     int length = (int) count;
     if (length <= end - at) {
@@ -183,7 +183,7 @@ public final class RdbInput {
   long length() throws IOException {
     int first = u8();
     if (first >= FIRST_SPECIAL) {
-      throw corrupt("a length was expected, not a special string");
+      throw corrupt("expected a length, found an encoded string");
     }
     return length(first);
   }
@@ -196,7 +196,7 @@ public final class RdbInput {
           switch (first) {
             case 0x80 -> Integer.toUnsignedLong(Integer.reverseBytes(i32()));
             case 0x81 -> Long.reverseBytes(i64());
-            default -> throw corrupt("no length begins with " + first);
+            default -> throw corrupt("invalid length encoding " + first);
           };
     };
   }
@@ -210,7 +210,7 @@ public final class RdbInput {
     long count = length();
     if (count < 0 || count > remaining() / least) {
       throw corrupt(
-          Long.toUnsignedString(count) + " elements, and only " + remaining() + " bytes are left");
+          Long.toUnsignedString(count) + " elements, but only " + remaining() + " bytes remain");
     }
     return count;
   }
@@ -233,7 +233,7 @@ public final class RdbInput {
       }
       default -> {
         if (first > FIRST_SPECIAL) {
-          throw corrupt("unknown form of a string: " + first);
+          throw corrupt("unknown string encoding " + first);
         }
         yield bytes(length(first));
       }
@@ -289,7 +289,7 @@ public final class RdbInput {
       throw corrupt("a string of " + Long.toUnsignedString(packed) + " bytes is too long");
     }
     if (plain > (long) Lzf.MAX_RATIO * packed + MAX_SLACK) {
-      throw corrupt(plain + " bytes cannot have been packed into " + packed);
+      throw corrupt(plain + " bytes cannot be LZF-compressed to " + packed);
     }
     unpacks.accept(plain);
     return plain;

@@ -63,7 +63,7 @@ public final class RdbReader {
         case Types.FUNCTION -> visitor.function(in.string());
         case Types.MODULE_AUX -> skipModule();
         case Types.OLD_FUNCTION, Types.SLOT_IMPORT ->
-            throw in.corrupt("a part of unknown form (opcode " + type + ")");
+            throw in.corrupt("unsupported section (opcode " + type + ")");
         case Types.END -> {
           checkSum();
           return;
@@ -81,12 +81,12 @@ public final class RdbReader {
     } else if (magic.equals("VALKE") && in.u8() == 'Y') {
       digits = new String(in.bytes(3), ISO_8859_1);
     } else {
-      throw new RdbException("this is no dump: it begins with something else", 0);
+      throw new RdbException("not an RDB file: wrong signature", 0);
     }
     boolean isValkey = digits.length() == 3;
     int number = digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
     if (isValkey ? !VALKEY.contains(number) : number < 1 || number > NEWEST) {
-      throw new RdbException("version " + digits + " is not understood", 0);
+      throw new RdbException("unsupported RDB version " + digits, 0);
     }
     return number;
   }
@@ -128,7 +128,7 @@ public final class RdbReader {
         case 3 -> in.i32();
         case 4 -> in.i64();
         case 5 -> in.string();
-        default -> throw in.corrupt("unknown part of a module's data: " + kind);
+        default -> throw in.corrupt("unknown opcode in module data: " + kind);
       }
     }
   }

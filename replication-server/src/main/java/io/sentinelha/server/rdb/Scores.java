@@ -26,7 +26,7 @@ final class Scores {
           };
     }
     if (Double.isNaN(score)) {
-      throw refusal.apply("a score that is no number");
+      throw refusal.apply("a score is not a number");
     }
     return score;
   }

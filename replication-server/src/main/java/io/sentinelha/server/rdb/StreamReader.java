@@ -48,7 +48,8 @@ final class StreamReader {
     in.length(); // Retention time.
     in.length(); // Entries kept per producer.
     if (in.length() != 0) {
-      throw in.corrupt("a stream with idempotent producers (XADD IDMP), which are not kept here");
+      throw in.corrupt(
+          "a stream with idempotent producers (XADD IDMP), which this server does not support");
     }
     in.length(); // Entries added.
     in.length(); // Duplicates detected.
@@ -58,14 +59,14 @@ final class StreamReader {
     for (long left = in.count(2); left > 0; left--) {
       byte[] first = in.string();
       if (first.length != ID) {
-        throw in.corrupt("an id of a stream with " + first.length + " bytes");
+        throw in.corrupt("a stream ID of " + first.length + " bytes instead of 16");
       }
       Listpack elements = new Listpack(in);
       while (elements.next()) {
         elements.text(); // Only validates the element.
       }
       if (!stream.addNode(id(first), elements.bytes)) {
-        throw elements.corrupt("no node of a stream");
+        throw elements.corrupt("invalid stream node");
       }
     }
   }
@@ -90,7 +91,7 @@ final class StreamReader {
       added = in.length();
     }
     if (size != stream.size() || stream.lastEntryId().isAfter(last)) {
-      throw in.corrupt("a stream whose counters do not fit its entries");
+      throw in.corrupt("a stream's length or last ID does not match its entries");
     }
     stream.restore(last, maxDeleted, added);
   }
@@ -101,7 +102,7 @@ final class StreamReader {
     long read = type == Types.STREAM ? guessRead(last) : in.length();
     ConsumerGroup group = stream.addGroup(Slice.of(name), last, read);
     if (group == null) {
-      throw in.corrupt("a group stands twice in a stream");
+      throw in.corrupt("duplicate consumer group in a stream");
     }
     Map<StreamId, Delivery> deliveries = new HashMap<>();
     for (long left = in.count(ID + 9); left > 0; left--) {
@@ -114,10 +115,11 @@ final class StreamReader {
       consumer(group, deliveries);
     }
     if (type >= Types.STREAM_5 && in.length() != 0) {
-      throw in.corrupt("a stream with released entries (XNACK), which are not kept here");
+      throw in.corrupt(
+          "a stream with released entries (XNACK), which this server does not support");
     }
     if (!deliveries.isEmpty()) {
-      throw in.corrupt("an entry is pending, and no consumer has it");
+      throw in.corrupt("a pending entry has no consumer");
     }
   }
 
@@ -144,14 +146,14 @@ final class StreamReader {
       in.i64(); // The active time, which Redis 7.0 does not have.
     }
     if (group.consumer(name) != null) {
-      throw in.corrupt("a consumer stands twice in a group");
+      throw in.corrupt("duplicate consumer in a group");
     }
     group.addConsumer(name, seen);
     for (long left = in.count(ID); left > 0; left--) {
       StreamId id = id(in.bytes(ID));
       Delivery delivery = deliveries.remove(id);
       if (delivery == null) {
-        throw in.corrupt("a consumer has an entry that is not pending, or another's");
+        throw in.corrupt("a consumer's entry is not pending or belongs to another consumer");
       }
       group.pend(new Pending(id, name, delivery.at(), delivery.count()));
     }

@@ -53,7 +53,7 @@ public final class ValueReader {
           case Types.STREAM, Types.STREAM_2, Types.STREAM_3, Types.STREAM_4, Types.STREAM_5 ->
               StreamReader.read(type, in);
           case Types.MODULE, Types.MODULE_2 ->
-              throw in.corrupt("a value of a module, which is not there");
+              throw in.corrupt("a module value, which this server does not support");
           default -> throw in.corrupt("unknown type of value or opcode " + type);
         };
     return value.size() == 0 && !(value instanceof StreamValue) ? null : value;
@@ -110,7 +110,7 @@ public final class ValueReader {
     SetValue set = new SetValue(forms);
     for (long left = in.count(1); left > 0; left--) {
       if (!set.add(Slice.of(in.string()))) {
-        throw in.corrupt("a member stands twice in a set");
+        throw in.corrupt("duplicate member in a set");
       }
     }
     return set;
@@ -130,7 +130,7 @@ public final class ValueReader {
     SetValue set = new SetValue(forms);
     while (members.next()) {
       if (!set.add(members.text())) {
-        throw members.corrupt("a member stands twice");
+        throw members.corrupt("duplicate member");
       }
     }
     return set;
@@ -144,10 +144,10 @@ public final class ValueReader {
       byte[] member = in.string();
       double score = binary ? in.f64() : in.oldScore();
       if (Double.isNaN(score)) {
-        throw in.corrupt("a score that is no number");
+        throw in.corrupt("a score is not a number");
       }
       if (!zset.put(score, Slice.of(member))) {
-        throw in.corrupt("a member stands twice in a sorted set");
+        throw in.corrupt("duplicate member in a sorted set");
       }
     }
     return zset;
@@ -159,7 +159,7 @@ public final class ValueReader {
       byte[] member = elements.copy();
       elements.require();
       if (!zset.put(elements.score(), Slice.of(member))) {
-        throw elements.corrupt("a member stands twice");
+        throw elements.corrupt("duplicate member");
       }
     }
     return zset;
@@ -174,7 +174,7 @@ public final class ValueReader {
         throw timedField(in);
       }
       if (!hash.put(Slice.of(in.string()), Slice.of(in.string()))) {
-        throw in.corrupt("a field stands twice in a hash");
+        throw in.corrupt("duplicate field in a hash");
       }
     }
     return hash;
@@ -193,7 +193,7 @@ public final class ValueReader {
         }
       }
       if (!hash.put(Slice.of(field), value)) {
-        throw elements.corrupt("a field stands twice");
+        throw elements.corrupt("duplicate field");
       }
     }
     return hash;
@@ -208,13 +208,13 @@ public final class ValueReader {
     }
     HashValue hash = size == 0 ? new HashValue(forms) : HashValue.ofListpack(forms, elements.bytes);
     if (hash == null) {
-      throw elements.corrupt("a field stands twice");
+      throw elements.corrupt("duplicate field");
     }
     return hash;
   }
 
   /** Rejects hash field TTLs: keeping a field that should expire is worse than failing the load. */
   private static RdbException timedField(RdbInput in) {
-    return in.corrupt("a field of a hash has a time to live, which this server does not have");
+    return in.corrupt("a hash field has a time to live, which this server does not support");
   }
 }

@@ -44,7 +44,7 @@ final class ValueWriter {
     if (value instanceof StreamValue stream) {
       return new Form(Types.STREAM_2, () -> new StreamWriter(out).write(stream));
     }
-    throw new IllegalStateException("no form for " + value.getClass());
+    throw new IllegalStateException("no RDB encoding for " + value.getClass());
   }
 
   private void text(Text text) throws IOException {

@@ -22,7 +22,7 @@ final class Ziplist extends Packed {
   Ziplist(RdbInput in) throws IOException {
     super("ziplist", in.offset(), in.string());
     if (bytes.length < HEADER + 1 || u32(0) != bytes.length || u8(bytes.length - 1) != END) {
-      throw corrupt("its length is wrong or its end is missing");
+      throw corrupt("wrong length or missing terminator");
     }
     count = u16(8);
     at = HEADER;
@@ -36,7 +36,7 @@ final class Ziplist extends Packed {
         throw corrupt(seen + " elements where " + count + " were announced");
       }
       if (u32(4) != last) {
-        throw corrupt("the last element is not where it is said to be");
+        throw corrupt("wrong tail offset");
       }
       return false;
     }
@@ -72,7 +72,7 @@ final class Ziplist extends Packed {
       at++;
     }
     if (length != before) {
-      throw corrupt("the length of the element before is wrong");
+      throw corrupt("wrong length of the previous element");
     }
   }
 

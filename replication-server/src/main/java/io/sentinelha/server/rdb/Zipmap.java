@@ -17,7 +17,7 @@ final class Zipmap extends Packed {
   Zipmap(RdbInput in) throws IOException {
     super("zipmap", in.offset(), in.string());
     if (bytes.length < 2 || u8(bytes.length - 1) != END) {
-      throw corrupt("its end is missing");
+      throw corrupt("missing terminator");
     }
     at = 1;
   }
@@ -37,7 +37,7 @@ final class Zipmap extends Packed {
       length = u32(at + 1);
       at += 5;
     } else if (length == END) {
-      throw corrupt("an end in the middle");
+      throw corrupt("unexpected terminator");
     } else {
       at++;
     }

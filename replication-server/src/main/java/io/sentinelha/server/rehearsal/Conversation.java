@@ -39,7 +39,7 @@ final class Conversation {
         replies.compact();
       }
       if (channel.read(replies) < 0) {
-        throw new IOException("the server has gone away");
+        throw new IOException("the server closed the connection");
       }
     }
   }

@@ -63,7 +63,7 @@ final class FollowingReplica implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } catch (ExecutionException | TimeoutException e) {
-      throw new IOException("the server has sent no dump", e);
+      throw new IOException("the server sent no RDB", e);
     }
   }
 
@@ -125,7 +125,7 @@ final class FollowingReplica implements AutoCloseable {
         || !Arrays.equals(all, length - mark.length, length, mark, 0, mark.length)) {
       int next = in.read();
       if (next < 0) {
-        throw new IOException("the server has gone away");
+        throw new IOException("the server closed the connection");
       }
       if (length == all.length) {
         all = Arrays.copyOf(all, 2 * length);

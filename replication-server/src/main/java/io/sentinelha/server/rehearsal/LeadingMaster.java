@@ -119,7 +119,7 @@ final class LeadingMaster implements AutoCloseable {
     StringBuilder line = new StringBuilder();
     for (int next = in.read(); next != '\n'; next = in.read()) {
       if (next < 0) {
-        throw new IOException("the server has gone away");
+        throw new IOException("the server closed the connection");
       }
       line.append((char) next);
     }

@@ -132,15 +132,16 @@ final class Claims {
     }
     synced.isOutdated();
     return CommandError.of(
-        LostWrites.CODE + " This master came back without writes that the replica has");
+        LostWrites.CODE + " This master restarted without writes that the replica has");
   }
 
   private void warn(List<String> replicas) {
     hasWarned = true;
     log.warn(
-        "Replica {} has writes that this master came back without, so no write is confirmed."
-            + " Unless supervisors promote it: say REPLICAOF NO ONE there to go on with its data, or"
-            + " REPLICAOF once more to drop them. If it is gone for good, say REPLICAOF NO ONE here",
+        "Replica {} has writes that this master lost in a restart, so no write is"
+            + " confirmed. If no supervisor promotes that replica, run REPLICAOF NO ONE on it"
+            + " to keep its data, or repeat REPLICAOF on it to discard those writes. If it is"
+            + " permanently lost, run REPLICAOF NO ONE on this master",
         String.join(", ", replicas));
   }
 }

@@ -109,12 +109,12 @@ final class Continuity implements LoadListener {
     parts.stream().rebase(position.offset());
     parts.replicas().startCountingTime();
     log.info(
-        "The data belong to history {} at offset {}: {}",
+        "Loaded data of replication ID {} at offset {}: {}",
         position.id(),
         position.offset(),
         position.isExact()
-            ? "replicas of it can go on with " + history.id()
-            : "about there, so replicas need all of them; the history from here on is "
+            ? "replicas can resync partially; the new replication ID is " + history.id()
+            : "the offset is an estimate, so replicas need a full sync; the new replication ID is "
                 + history.id());
   }
 }

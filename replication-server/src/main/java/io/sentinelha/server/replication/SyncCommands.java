@@ -170,7 +170,7 @@ final class SyncCommands {
     long offset = call.args().number(at, CommandError.NOT_AN_INTEGER);
     if (offset > history.offset()) {
       log.warn(
-          "replica {} acknowledges offset {}, and the stream ends at {}: not believed",
+          "Ignoring ACK of replica {} for offset {}: the replication stream ends at {}",
           replica.name(),
           offset,
           history.offset());
@@ -249,7 +249,7 @@ final class SyncCommands {
       throw CommandError.of("NOMASTERLINK This server is not fenced in epoch " + epoch);
     }
     if (args.count() < 3 || !upstream.isExact() || !history.has(args.text(1), args.number(2) - 1)) {
-      throw CommandError.of("NOMASTERLINK This server does not have all that the caller has");
+      throw CommandError.of("NOMASTERLINK This server lacks data that the requesting replica has");
     }
   }
 

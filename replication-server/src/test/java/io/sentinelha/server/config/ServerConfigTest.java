@@ -163,8 +163,8 @@ final class ServerConfigTest {
     assertThat(problems("cluster-enabled yes\nloadmodule /x.so\ntls-ciphers DEFAULT"))
         .isEqualTo(
             """
-            redis.conf:1: cluster-enabled: cluster mode is not there: say no, or use redis-server
-            redis.conf:2: loadmodule: modules cannot be loaded: leave it out, or use redis-server""");
+            redis.conf:1: cluster-enabled: cluster mode is not supported: set it to no, or use redis-server
+            redis.conf:2: loadmodule: modules are not supported: remove the directive, or use redis-server""");
   }
 
   /** All that the redis.conf of a distribution sets but for replication. */

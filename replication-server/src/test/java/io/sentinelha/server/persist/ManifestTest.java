@@ -57,11 +57,11 @@ final class ManifestTest {
   @Test
   void whatCannotBeIsRefusedWithTheLine() {
     String[][] wrong = {
-      {"file a seq 1 type i\nfile b seq 1 type i\n", "m:2: increments are not in order"},
-      {"file a seq 1 type b\nfile b seq 2 type b\n", "m:2: a second base"},
-      {"file a seq 1 type b", "m:1: the line has no end"},
-      {"file a/b seq 1 type b\n", "m:1: file or seq"},
-      {"file a seq x type b\n", "m:1: file or seq"},
+      {"file a seq 1 type i\nfile b seq 1 type i\n", "m:2: incremental files are out of sequence"},
+      {"file a seq 1 type b\nfile b seq 2 type b\n", "m:2: more than one base file"},
+      {"file a seq 1 type b", "m:1: the last line is incomplete"},
+      {"file a/b seq 1 type b\n", "m:1: missing or invalid file name"},
+      {"file a seq x type b\n", "m:1: missing or invalid file name"},
       {"file a seq 1 type z\n", "m:1: unknown AOF file type"},
       {"file a seq 1 type\n", "m:1: invalid AOF manifest format"},
       {"", "found an empty AOF manifest"}

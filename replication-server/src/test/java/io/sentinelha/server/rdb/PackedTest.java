@@ -69,20 +69,21 @@ final class PackedTest {
   void aZiplistThatDoesNotAddUpIsRefused() {
     byte[] good = DumpBytes.ziplist("ab", "cde");
     assertThatThrownBy(() -> all(new Ziplist(input(with(good, 4, 11), 0))))
-        .hasMessageContaining("the last element is not where it is said to be");
+        .hasMessageContaining("wrong tail offset");
     assertThatThrownBy(() -> all(new Ziplist(input(with(good, 14, 5), 0))))
-        .hasMessageContaining("the length of the element before is wrong");
+        .hasMessageContaining("wrong length of the previous element");
     assertThatThrownBy(() -> all(new Ziplist(input(with(good, 15, 60), 0))))
-        .hasMessageContaining("reaches behind the end");
+        .hasMessageContaining("extends past the end");
   }
 
   @Test
   void numbersOfASetMustAscend() {
     byte[] twice = DumpBytes.bare().little(2, 4).little(2, 4).little(5, 2).little(5, 2).toBytes();
     assertThatThrownBy(() -> all(new Intset(input(twice, 0))))
-        .hasMessageContaining("do not ascend");
+        .hasMessageContaining("not in ascending order");
     byte[] short1 = DumpBytes.bare().little(2, 4).little(2, 4).little(5, 2).toBytes();
-    assertThatThrownBy(() -> all(new Intset(input(short1, 0)))).hasMessageContaining("its length");
+    assertThatThrownBy(() -> all(new Intset(input(short1, 0))))
+        .hasMessageContaining("width or length");
   }
 
   @Test

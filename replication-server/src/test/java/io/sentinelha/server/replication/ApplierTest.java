@@ -45,7 +45,8 @@ final class ApplierTest {
 
     assertThat(applier.receive(all, 0, all.length)).isNotNull();
 
-    assertThat(applier.refusal()).isEqualTo(new Refusal("explode", "it fails here with ERR", true));
+    assertThat(applier.refusal())
+        .isEqualTo(new Refusal("explode", "it failed on this replica with ERR", true));
     assertThat(history.offset()).isEqualTo(before.length());
   }
 }

@@ -165,7 +165,7 @@ final class FenceTest {
     replica.close();
     Files.writeString(folder.resolve("replication.fence"), "epoch");
     org.assertj.core.api.Assertions.assertThatThrownBy(() -> Node.ours(folder))
-        .hasMessageContaining("is not what this server writes");
+        .hasMessageContaining("is corrupt");
     Files.delete(folder.resolve("replication.fence"));
     replica = Node.ours(folder);
   }

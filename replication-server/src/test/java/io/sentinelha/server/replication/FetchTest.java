@@ -96,7 +96,7 @@ final class FetchTest {
     assertThat(ahead.line("PSYNC " + id + " " + end)).contains("not fenced in epoch 4");
     ahead.line("REPLCONF fenced 5");
     for (String sync : List.of("PSYNC " + id + " " + (end + 2), "PSYNC ? -1", "SYNC")) {
-      assertThat(ahead.line(sync)).contains("does not have all that the caller has");
+      assertThat(ahead.line(sync)).contains("lacks data that the requesting replica has");
     }
   }
 

@@ -54,7 +54,7 @@ final class NewerDumpTest {
   @CsvSource({
     "redis-8.8-idmp.rdb, XADD IDMP",
     "redis-8.8-xnack.rdb, XNACK",
-    "valkey-9.1-hexpire.rdb, a field of a hash has a time to live"
+    "valkey-9.1-hexpire.rdb, a hash field has a time to live"
   })
   void whatWouldBeLostIsRefusedByName(String file, String name) throws IOException {
     try (InputStream dump = NewerDumpTest.class.getResourceAsStream(file)) {

@@ -57,7 +57,7 @@ final class PromisedFetchTest extends ManagedGroupFixture {
     ManagedGroup.delete(group.directory(b.port()).resolve("appendonlydir"));
     b = group.start(b.port(), DURABLE);
 
-    until(() -> group.fetch(c, b, wanted).contains("not those that the leader named"));
+    until(() -> group.fetch(c, b, wanted).contains("not have the data that the leader named"));
 
     assertThat(c.digest()).isEqualTo(digest);
   }

@@ -66,7 +66,7 @@ public final class AppendFile implements Closeable {
     if (buffer.length - pending < length) {
       long wanted = Math.max((long) pending + length, Math.min(2L * buffer.length, MOST));
       if (wanted > MOST) {
-        throw new IllegalStateException(path + ": more waits to be written than fits");
+        throw new IllegalStateException(path + ": the AOF write buffer would exceed 2 GB");
       }
       buffer = Arrays.copyOf(buffer, (int) wanted);
     }

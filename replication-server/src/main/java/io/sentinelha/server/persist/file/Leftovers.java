@@ -27,7 +27,7 @@ public final class Leftovers {
       for (Path file : files) {
         Matcher matcher = NAME.matcher(String.valueOf(file.getFileName()));
         if (matcher.matches() && isDead(Long.parseLong(matcher.group(1)))) {
-          log.info("{} was never completed and is deleted", file);
+          log.info("Deleting incomplete temporary file {}", file);
           Files.deleteIfExists(file);
         }
       }

@@ -42,7 +42,7 @@ public record Manifest(
   public static Manifest read(Path file) throws IOException {
     try {
       if (Files.size(file) > LONGEST) {
-        throw new IOException(file + ": too long for a manifest");
+        throw new IOException(file + ": too large for an AOF manifest");
       }
       return parse(file, Files.readAllBytes(file));
     } catch (NoSuchFileException e) {
@@ -66,14 +66,14 @@ public record Manifest(
       number++;
       String place = file + ":" + number + ": ";
       if (end == content.length) {
-        throw new IOException(place + "the line has no end");
+        throw new IOException(place + "the last line is incomplete");
       }
       if (content[start] != '#') {
         Part part = part(place, content, start, end);
         switch (part.type()) {
           case 'b' -> {
             if (base != null) {
-              throw new IOException(place + "a second base");
+              throw new IOException(place + "more than one base file");
             }
             base = part;
             baseSequence = part.sequence();
@@ -81,7 +81,7 @@ public record Manifest(
           case 'h' -> history.add(part);
           default -> {
             if (part.sequence() <= incrementSequence) {
-              throw new IOException(place + "increments are not in order");
+              throw new IOException(place + "incremental files are out of sequence");
             }
             increments.add(part);
             incrementSequence = part.sequence();
@@ -114,7 +114,7 @@ public record Manifest(
       }
     }
     if (name.isEmpty() || name.contains("/") || name.equals("..") || sequence <= 0) {
-      throw new IOException(place + "file or seq is missing or cannot be");
+      throw new IOException(place + "missing or invalid file name or sequence number");
     }
     if (type != 'b' && type != 'h' && type != 'i') {
       throw new IOException(place + "unknown AOF file type");

@@ -124,7 +124,7 @@ public final class CommandStage implements LoadStage {
 
   private int command() throws IOException {
     if (buffer[at] != '*') {
-      throw bad("no command begins here");
+      throw bad("expected the start of a command");
     }
     int next;
     try {
@@ -137,7 +137,7 @@ public final class CommandStage implements LoadStage {
     }
     Args args = reader.args();
     if (args.count() == 0 || args.rawStart() < 0) {
-      throw bad("an argument does not end where it should");
+      throw bad("malformed argument");
     }
     replay.run(args, client.isInTransaction() ? sound : offset + at);
     marks.command(next - (long) at);
@@ -170,7 +170,7 @@ public final class CommandStage implements LoadStage {
     int room = (int) Math.min(buffer.length - end, left);
     int got = channel.read(ByteBuffer.wrap(buffer, end, room));
     if (got <= 0) {
-      throw new IOException(path + ": became shorter while it was read");
+      throw new IOException(path + ": the file shrank while it was being read");
     }
     end += got;
     return true;
@@ -184,18 +184,22 @@ public final class CommandStage implements LoadStage {
       return;
     }
     if (commandsFollow()) {
-      throw bad("a length reaches behind the end of the file, and other commands follow");
+      throw bad("a length extends past the end of the file, although more commands follow");
     }
     if (!mayBeCut) {
       throw new IOException(
           path
               + ": unexpected end of file at offset "
               + size
-              + ", sound up to "
+              + ", valid up to "
               + sound
               + ". Use aof-load-truncated yes, or redis-check-aof --fix");
     }
-    log.warn("{}: unexpected end; cut off at offset {}, {} bytes lost", path, sound, size - sound);
+    log.warn(
+        "{}: unexpected end of file; truncated at offset {}, {} bytes lost",
+        path,
+        sound,
+        size - sound);
     channel.truncate(sound);
     channel.force(true);
   }

@@ -67,7 +67,7 @@ public final class DumpStage implements LoadStage {
     @Override
     void pass(Object[] full) throws IOException {
       if (cancelled) {
-        throw new IOException("given up");
+        throw new IOException("loading was cancelled");
       }
       try {
         queue.put(full);

@@ -97,7 +97,7 @@ public final class Loader implements RdbVisitor {
   public void database(long index) throws IOException {
     if (index < 0 || index >= databases.size()) {
       throw new IOException(
-          "the data need database " + index + ", and there are " + databases.size());
+          "the file uses database " + index + ", but 'databases' is only " + databases.size());
     }
     database = databases.get((int) index);
   }
@@ -132,7 +132,7 @@ public final class Loader implements RdbVisitor {
     Slice key = Items.keySlice(item);
     Object old = database.find(key.array(), key.start(), key.length());
     if (old != null && mode != Mode.MERGE) {
-      throw new IOException("key '" + key + "' stands twice in database " + database.index());
+      throw new IOException("key '" + key + "' appears twice in database " + database.index());
     }
     Items.access(item, engine.accessClock().loaded(idleSeconds, frequency, millis));
     database.keys().put(item);

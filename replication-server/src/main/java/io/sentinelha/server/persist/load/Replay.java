@@ -55,7 +55,7 @@ final class Replay {
     }
     engine.stats().unexpectedErrors++;
     if (++refused <= MOST_TOLD) {
-      log.error("== CRITICAL == {} fails, what it did is missing: {}", place(args, offset), reason);
+      log.error("== CRITICAL == {} failed and was skipped: {}", place(args, offset), reason);
     }
   }
 

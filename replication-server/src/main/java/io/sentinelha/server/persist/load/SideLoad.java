@@ -91,7 +91,7 @@ public final class SideLoad {
           @Override
           void pass(Object[] full) throws IOException {
             if (over) {
-              throw new IOException("given up");
+              throw new IOException("loading was cancelled");
             }
             loader.take(full);
             progress.read(input.offset());

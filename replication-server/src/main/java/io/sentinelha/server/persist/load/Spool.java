@@ -78,8 +78,8 @@ public final class Spool extends FilterInputStream {
 
   private void failed(IOException e) {
     log.error(
-        "the dump of the master cannot be kept in {}: {}; it is loaded all the same, and the next"
-            + " save will have it",
+        "Cannot write the master's RDB to {}: {}. Loading continues, and the next save"
+            + " will write the data",
         path,
         e.toString());
     delete();

@@ -54,7 +54,7 @@ final class ValueCommands {
     } else if (value instanceof StreamValue stream) {
       new StreamCommands(out, pass, key).write(stream);
     } else {
-      throw new IllegalStateException("no commands for " + value.getClass());
+      throw new IllegalStateException("no AOF encoding for " + value.getClass());
     }
   }
 

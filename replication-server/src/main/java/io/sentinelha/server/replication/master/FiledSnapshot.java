@@ -107,7 +107,7 @@ final class FiledSnapshot implements SnapshotOutput {
       try {
         in.close();
       } catch (IOException e) {
-        log.warn("a snapshot cannot be closed: {}", e.toString());
+        log.warn("Cannot close a snapshot file: {}", e.toString());
       }
     }
   }

@@ -70,7 +70,7 @@ public final class FullSyncs {
     }
     if (isActive()) {
       log.info(
-          "Replica {} came too late for the snapshot that is being made, and waits for the next",
+          "Replica {} cannot join the running snapshot, and waits for the next one",
           replica.name());
     } else if (settings.diskless.value()
         && replica.announced().takesStreamedSnapshot
@@ -176,7 +176,7 @@ public final class FullSyncs {
 
   private void refuse(List<Replica> waiting, Exception reason) {
     log.error(
-        "BGSAVE for replication failed: {}. The replicas that wait are told, and ask again",
+        "BGSAVE for replication failed: {}. The waiting replicas are disconnected and will retry",
         reason.toString());
     for (Replica replica : waiting) {
       replica.tell("-BGSAVE failed, replication can't continue\r\n".getBytes(ISO_8859_1));
@@ -233,7 +233,9 @@ public final class FullSyncs {
     FiledSnapshot file = filed;
     StreamedSnapshot sockets = streamed;
     if (failure != null) {
-      log.error("The snapshot for replicas failed: {}. They are cut off", failure.toString());
+      log.error(
+          "The snapshot for replicas failed: {}. They are disconnected and will retry",
+          failure.toString());
       forget();
       for (Replica replica : List.copyOf(replicas.all())) {
         if (replica.state() == Replica.State.SNAPSHOT) {

@@ -78,7 +78,7 @@ public final class HandOverWait implements EndDelay {
 
   private void ask(Supervisor supervisor) {
     log.info(
-        "Before the end another server is to be the master of {}: asking supervisor {}",
+        "Handing over the master role of {} before shutdown: asking supervisor {}",
         supervisor.group(),
         supervisor.id());
     candidate = supervisor;
@@ -103,7 +103,7 @@ public final class HandOverWait implements EndDelay {
         supervisors.isHeardSince(current.id(), askedAt) ? ELECTION_MILLIS : ANSWER_MILLIS;
     boolean isRefused = isUnderWay || engine.now() >= askedAt + patience;
     if (isOver || (isRefused && !askNext())) {
-      log.warn("No supervisor has made another server the master: ending all the same");
+      log.warn("No supervisor promoted a replica in time; shutting down without a handover");
       goOn();
     }
   }

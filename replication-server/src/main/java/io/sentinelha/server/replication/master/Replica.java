@@ -224,7 +224,7 @@ public final class Replica implements Feed {
       }
     } catch (IOException e) {
       log.warn(
-          "the snapshot for replica {} cannot be read: {}; it is cut off", name(), e.toString());
+          "the snapshot for replica {} cannot be read: {}; disconnecting it", name(), e.toString());
       close();
       return false;
     }

@@ -99,8 +99,8 @@ public final class Replicas {
     Replica earlier = announced.member.isEmpty() ? null : members.put(announced.member, replica);
     if (earlier != null) {
       log.warn(
-          "Replica {} has the member id of {}, which is disconnected. If both run, delete"
-              + " replication.view where it was copied to",
+          "Replica {} has the member id of {}, which is disconnected. If both servers are"
+              + " running, delete replication.view on the one that it was copied to",
           replica.name(),
           earlier.name());
       earlier.close();
@@ -225,13 +225,13 @@ public final class Replicas {
       if (replica.isOnline() && !replica.isOld() && replica.lagMillis() > most) {
         log.warn(
             "Disconnecting timedout replica (streaming sync): {} has acknowledged nothing for"
-                + " repl-timeout; it may come back by itself",
+                + " repl-timeout",
             replica.name());
         replica.close();
       } else if (replica.isStuck(most)) {
         log.warn(
-            "Disconnecting timedout replica (full sync): {} has taken nothing of its snapshot for"
-                + " repl-timeout; it may come back by itself",
+            "Disconnecting timedout replica (full sync): {} has read none of its snapshot for"
+                + " repl-timeout",
             replica.name());
         replica.close();
       }

@@ -47,8 +47,8 @@ public final class ShutdownWait implements EndDelay {
     whenReady = ready;
     endMillis = engine.now() + 1000 * settings.shutdownTimeout.value();
     log.info(
-        "{} of {} replicas do not have everything yet: waiting for them for at most"
-            + " shutdown-timeout before the end",
+        "{} of {} replicas are lagging: waiting up to shutdown-timeout for them before"
+            + " shutting down",
         lagging().size(),
         replicas.all().size());
     return true;

@@ -97,7 +97,7 @@ public final class StreamedSnapshot implements SnapshotOutput {
     try {
       do {
         if (closed) {
-          throw new IOException("no replica is left that waits for the snapshot");
+          throw new IOException("all replicas that waited for the snapshot have disconnected");
         }
       } while (!ready.offer(full, LOOK_MILLIS, TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {

@@ -55,7 +55,7 @@ final class RankFile {
     if (!exists()) {
       return Notes.EMPTY;
     }
-    String why = "it is not what this server writes";
+    String why = "unrecognized format";
     try {
       Matcher lines = TEXT.matcher(Files.readString(path, ISO_8859_1).replace("\r\n", "\n"));
       if (lines.matches()) {
@@ -67,7 +67,7 @@ final class RankFile {
     } catch (IOException e) {
       why = e.toString();
     }
-    log.warn("{} is passed over: {}. The data have no rank until a master gives one", path, why);
+    log.warn("Ignoring {}: {}. The data has no rank until a master announces a term", path, why);
     return Notes.EMPTY;
   }
 
@@ -84,7 +84,8 @@ final class RankFile {
       Persistence.writeFile(path, text.getBytes(ISO_8859_1));
     } catch (IOException e) {
       log.error(
-          "{} cannot be written: {}. After a restart these data count for less than they are",
+          "{} cannot be written: {}. After a restart, this server may be ranked lower in"
+              + " a failover than its data warrants",
           path,
           e.toString());
     }

@@ -200,13 +200,13 @@ public final class Applier {
   private void run(Args args) {
     try {
       if (!engine.executor().replay(client, args)) {
-        refuse(args.printed(0), "there is no such command here, or not of this form", false);
+        refuse(args.printed(0), "unknown command or wrong number of arguments", false);
       } else if (refusal != null && client.isClosing()) {
         refusal = refusal.halfDone(); // An exception may have interrupted the command at any point.
       }
     } catch (RuntimeException | OutOfMemoryError e) {
-      log.error("a command of the master failed", e);
-      refuse(args.printed(0), "it failed half-way", true);
+      log.error("A replicated command failed", e);
+      refuse(args.printed(0), "it failed and may be partly applied", true);
     }
   }
 
@@ -217,7 +217,7 @@ public final class Applier {
     String code = new String(client.reply().lastError(), ISO_8859_1).split(" ", 2)[0];
     refuse(
         command == null ? "exec" : command.fullName(),
-        "it fails here with " + code,
+        "it failed on this replica with " + code,
         engine.isInTransaction());
   }
 

@@ -66,9 +66,12 @@ public final class EmptyMasters {
     }
     count++;
     refused = true;
-    log.warn("+refused-empty-master {}: it has no data, we have {} keys", master, keys);
+    log.warn(
+        "+refused-empty-master {}: the master is empty, and this replica has {} keys",
+        master,
+        keys);
     engine.pubSub().publish(EVENT, (master + " " + keys).getBytes(UTF_8));
-    return "the master has no data, and its history is none that we know: our data stay."
-        + " REPLICAOF once more tells to follow it all the same";
+    return "the master is empty and has an unknown replication ID, so this replica keeps"
+        + " its data. Repeat REPLICAOF to discard the data and sync anyway";
   }
 }

@@ -52,9 +52,7 @@ final class FenceFile {
       throw new IllegalArgumentException(path + " cannot be read: " + e, e);
     }
     throw new IllegalArgumentException(
-        path
-            + " is not what this server writes. If no supervisor counts on the fence, remove the"
-            + " file and start again");
+        path + " is corrupt. If no failover is in progress, delete the file and start again");
   }
 
   void write(Fence fence) throws IOException {

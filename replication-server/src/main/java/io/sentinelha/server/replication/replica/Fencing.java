@@ -31,7 +31,7 @@ public final class Fencing {
     }
     if (isReplica) {
       log.warn(
-          "this replica was fenced in epoch {} and follows nobody until REPLICAOF says whom",
+          "this replica was fenced in epoch {} and does not replicate until it receives REPLICAOF",
           fence.epoch());
     } else {
       log.warn("the fence of epoch {} is lifted: no replicaof is configured", fence.epoch());
@@ -73,7 +73,7 @@ public final class Fencing {
       file().write(fence);
     } catch (IOException e) {
       log.error(
-          "that the fence of epoch {} is lifted could not be written: {}. After a restart this"
+          "Cannot record that the fence of epoch {} is lifted: {}. After a restart this"
               + " server waits for REPLICAOF again",
           fence.epoch(),
           e.toString());

@@ -53,7 +53,7 @@ public final class Fetch implements MasterLinkOwner {
     }
     return mayCopyAll || (standing.mayGoOn() && upstream.isExact())
         ? null
-        : "this replica does not know exactly where its data end";
+        : "this replica does not know its exact replication offset";
   }
 
   /**
@@ -135,7 +135,7 @@ public final class Fetch implements MasterLinkOwner {
         parts.participant().isManaged()
             && !new Position(from.dumpId(), from.dumpOffset()).covers(wanted);
     return unchecked
-        ? "its data are not those that the leader named"
+        ? "the source does not have the data that the leader named"
         : upstream.install(from, load);
   }
 

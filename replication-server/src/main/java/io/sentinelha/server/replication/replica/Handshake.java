@@ -134,7 +134,7 @@ final class Handshake {
   private void introduced(String line) {
     Sent about = sent.poll();
     if (about == null) {
-      fail("the master answers what it was not asked: '" + shown(line) + "'");
+      fail("unexpected reply from the master: '" + shown(line) + "'");
       return;
     }
     Objection objection = about.judge(line);
@@ -145,7 +145,7 @@ final class Handshake {
       ask();
     } else if (sent.isEmpty()) {
       stage = Stage.OVER;
-      partner.failed(Loss.NOT_NOW, "this replica is fenced, and has only told what it has");
+      partner.failed(Loss.NOT_NOW, "this replica is fenced, so it only reported its position");
     }
   }
 
@@ -189,7 +189,7 @@ final class Handshake {
   private void partial(String line) {
     String rest = line.substring("+CONTINUE".length()).strip();
     if (from < 0) {
-      partner.failed(Loss.BROKEN, "the master goes on with a stream that was not asked for");
+      partner.failed(Loss.BROKEN, "the master replied +CONTINUE to a request for a full sync");
     } else if (rest.isEmpty()) {
       partner.partial(null);
     } else if (isId(rest)) {

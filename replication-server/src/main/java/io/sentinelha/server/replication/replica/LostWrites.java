@@ -135,8 +135,9 @@ public final class LostWrites {
   void told(String master, History history) {
     if (!refused) {
       log.warn(
-          "+master-lost-writes {}: it came back without writes that we have, up to offset {} of {}."
-              + " Our data stay; REPLICAOF once more tells to follow it all the same",
+          "+master-lost-writes {}: the master restarted without writes that this replica"
+              + " has, up to offset {} of {}. The replica keeps its data; repeat REPLICAOF to"
+              + " discard it and sync anyway",
           master,
           history.offset(),
           history.id());

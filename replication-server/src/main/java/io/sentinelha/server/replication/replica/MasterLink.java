@@ -173,7 +173,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
     if (text != null) {
       take(text);
     } else if (line.isTooLong()) {
-      lose(Loss.UNUSABLE, "the master sends a line without end");
+      lose(Loss.UNUSABLE, "the master sent an overlong line");
     }
     return at;
   }
@@ -218,7 +218,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   }
 
   private void beginLoading() {
-    log.info("MASTER <-> REPLICA sync: Loading DB in memory, beside the data that are served");
+    log.info("MASTER <-> REPLICA sync: Loading DB in memory while serving the current data");
     stage = LinkStage.LOADING;
   }
 
@@ -250,7 +250,7 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
   private void streamed(byte[] bytes, int from, int to) {
     Applier running = applier;
     if (running == null) {
-      throw new IllegalStateException("the stream flows to nobody");
+      throw new IllegalStateException("the command stream has no applier");
     }
     if (held.size() > 0 || engine.pause().isOrdered()) {
       hold(bytes, from, to);
@@ -361,12 +361,12 @@ final class MasterLink implements Dialer.Receiver, Handshake.Partner, Reception.
         Loss.BROKEN,
         half == null
             ? reason
-            : "the master went away after " + half.read() + " bytes of its dump: " + reason);
+            : "the connection was lost after " + half.read() + " bytes of the RDB: " + reason);
   }
 
   /** Closes the link deliberately. */
   void end() {
-    lose(Loss.ENDED, "ended by us");
+    lose(Loss.ENDED, "closed by this replica");
   }
 
   private void lose(Loss loss, String why) {

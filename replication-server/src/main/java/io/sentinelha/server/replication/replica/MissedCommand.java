@@ -44,8 +44,8 @@ public final class MissedCommand {
     missed = refusal;
     engine.stats().unexpectedErrors++;
     log.error(
-        "+refused-master-command {} {}: {}. The data stay as they were before it until a full sync"
-            + " brings what it did",
+        "+refused-master-command {} {}: {}. Replication has stopped at this command,"
+            + " and resumes with a full sync",
         master,
         refusal.command(),
         refusal.why());

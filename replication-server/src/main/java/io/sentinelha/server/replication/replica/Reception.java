@@ -24,7 +24,7 @@ final class Reception {
     void unusable(String why);
   }
 
-  private static final String TOO_MUCH = "the master sends more than the dump that it announced";
+  private static final String TOO_MUCH = "the master sent more data after the end of its RDB";
 
   /** How often to poll whether the loader has caught up, while reading is suspended. */
   private static final long LOOK_MILLIS = 1;
@@ -84,7 +84,7 @@ final class Reception {
   private void loaded(@Nullable IOException failure) {
     if (failure != null) {
       String why = Handshake.shown(String.valueOf(failure.getMessage()));
-      listener.unusable("Internal error in RDB: the dump of the master cannot be read: " + why);
+      listener.unusable("Internal error in RDB: cannot load the master's RDB: " + why);
     } else if (dump.isComplete()) {
       over = true;
       listener.complete(load);

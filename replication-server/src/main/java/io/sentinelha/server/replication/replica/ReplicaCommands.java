@@ -156,7 +156,7 @@ final class ReplicaCommands {
   private static long anyEpochOf(Call call) {
     long epoch = call.args().number(2);
     if (epoch < 1) {
-      throw CommandError.of("ERR an epoch is a positive number");
+      throw CommandError.of("ERR the epoch must be positive");
     }
     return epoch;
   }
@@ -164,8 +164,7 @@ final class ReplicaCommands {
   private long epochOf(Call call) {
     long epoch = anyEpochOf(call);
     if (!parts.engine().isReplica()) {
-      throw CommandError.of(
-          "NOTREPLICA This server follows nobody, so there is nothing to fence it from");
+      throw CommandError.of("NOTREPLICA This server is a master, and only a replica can be fenced");
     }
     return epoch;
   }
@@ -182,7 +181,7 @@ final class ReplicaCommands {
   private static void epoch(Call call) {
     long epoch = call.args().number(2);
     if (epoch < 0) {
-      throw CommandError.of("ERR an epoch is not negative");
+      throw CommandError.of("ERR the epoch must not be negative");
     }
     call.client().attach(OrderEpoch.class, new OrderEpoch(epoch));
     call.reply().ok();
@@ -284,9 +283,9 @@ final class ReplicaCommands {
       "DEMOTE <epoch> <host> <port>",
       "    Like FENCE, but a master becomes a replica of that server first.",
       "EPOCH <epoch>",
-      "    The next REPLICAOF of this connection is refused while a fence of a later epoch is up.",
+      "    The next REPLICAOF of this connection is refused while fenced in a later epoch.",
       "FENCE <epoch>",
-      "    Follow nobody until REPLICAOF says whom. Return replication id, offset and epoch.",
+      "    Stop replicating until the next REPLICAOF. Return replication id, offset and epoch.",
       "FETCH <epoch> <host> <port> <offset> [<replid>]",
       "    Get the stream up to <offset> from another replica that is fenced in the same epoch.",
       "LEAD <view> <run-id>",
@@ -294,9 +293,10 @@ final class ReplicaCommands {
       "PROMISE <epoch>.<nonce>",
       "    Neither lead nor replicate in an earlier term. INFO shows the promise and the rank.",
       "REMOVE <id>|<host>:<port> [FORCE]",
-      "    Remove a stopped server from the replica set. FORCE needs no quorum: it must never return.",
+      "    Remove a stopped server from the replica set. FORCE needs no quorum: it"
+          + " must never return.",
       "UNFENCE <epoch>",
-      "    Follow the former master again, unless a fence of a later epoch is up.",
+      "    Replicate from the former master again, unless fenced in a later epoch.",
       "HELP",
       "    Print this help."
     };

@@ -73,7 +73,7 @@ final class Retries {
     long wait = wait(link, loss);
     dueMillis = engine.now() + wait;
     if (wait > SECOND || loss == Loss.UNUSABLE || loss == Loss.REFUSED) {
-      log.warn("the next attempt to follow {} is in {} s", master, wait / SECOND);
+      log.warn("Next attempt to sync with master {} in {} s", master, wait / SECOND);
     }
     return false;
   }

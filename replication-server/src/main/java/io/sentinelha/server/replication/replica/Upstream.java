@@ -284,8 +284,7 @@ public final class Upstream implements MasterLinkOwner {
     fencing.raise(epoch);
     dropMaster(); // Keep a running fetch: it may outlast one leader's attempt.
     log.warn(
-        "fenced in epoch {} at offset {}: the master is not followed any more; REPLICAOF says whom"
-            + " to follow",
+        "fenced in epoch {} at offset {}: replication is stopped until the next REPLICAOF",
         epoch,
         parts.history().offset());
   }
