@@ -12,7 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What may depend on what. */
+/** Checks the allowed dependencies between the module's packages. */
 final class ArchitectureTest {
 
   private static final JavaClasses OURS =
@@ -21,7 +21,7 @@ final class ArchitectureTest {
           .importPackages("io.sentinelha.server");
 
   @Test
-  void theServerKnowsRespAndNotTheSupervisor() {
+  void serverDoesNotDependOnTheSupervisor() {
     classes()
         .should()
         .onlyDependOnClassesThat()
@@ -37,7 +37,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theStoreKnowsTheJdkAndTheFormOfRequests() {
+  void storeDependsOnlyOnTheJdkAndResp() {
     classes()
         .that()
         .resideInAPackage("io.sentinelha.server.store..")
@@ -64,7 +64,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void theEngineDoesNotKnowTheFamilies() {
+  void engineDoesNotDependOnCommandFamilies() {
     noClasses()
         .that()
         .resideInAnyPackage("io.sentinelha.server.engine..")
@@ -78,7 +78,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void nothingStaticChanges() {
+  void allStaticFieldsAreFinal() {
     noFields().that().areStatic().should().notBeFinal().check(OURS);
   }
 

@@ -20,15 +20,15 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tables of commands say what a real server says of its commands. */
+/** The command tables must match the COMMAND output of redis-server. */
 @NeedsRedis
 final class CommandTableTest {
 
-  /** A remark beside a key specification, which we do not have. */
+  /** The notes of a key specification, which the bundled server omits. */
   private static final Pattern NOTES =
       Pattern.compile("\\*8\r\n\\$5\r\nnotes\r\n\\$\\d+\r\n[^\r]*\r\n");
 
-  /** Subcommands, which are asked for one by one. */
+  /** Subcommands, which are queried individually. */
   private static final Pattern SUBCOMMANDS =
       Pattern.compile("\\*\\d+\r\n\\*10\r\n.*", Pattern.DOTALL);
 
@@ -65,7 +65,7 @@ final class CommandTableTest {
       names.add(command.fullName());
       command.subcommands().forEach(sub -> names.add(sub.fullName()));
     }
-    names.removeIf(name -> name.startsWith("replication")); // A real server has no fences.
+    names.removeIf(name -> name.startsWith("replication")); // Redis has no REPLICATION command.
     return names;
   }
 

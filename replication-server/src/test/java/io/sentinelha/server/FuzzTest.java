@@ -19,11 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever strangers send, the server goes on: frames that are right, nearly right and nonsense,
- * cut anywhere, over connections that come and go. Meanwhile a well-behaved client gets right
- * answers.
+ * Sends valid, nearly valid and random frames, split at random points, over many connections. The
+ * server must keep running and keep answering a well-behaved client correctly.
  *
- * <p>{@code -Dfuzz.frames=N} and {@code -Dfuzz.seed=S} choose how many and which.
+ * <p>{@code -Dfuzz.frames=N} and {@code -Dfuzz.seed=S} set the number of frames and the seed.
  */
 final class FuzzTest {
 
@@ -41,7 +40,7 @@ final class FuzzTest {
                           ? command.subcommands().stream()
                               .map(sub -> command.name() + " " + sub.name())
                           : java.util.stream.Stream.of(command.name()))
-              // What would lock the test itself out, or stop the server by design.
+              // Commands that would lock the test out or legitimately stop the server.
               .filter(name -> !List.of("client pause", "acl setuser", "acl load").contains(name))
               .filter(name -> !List.of("config set", "client kill", "debug").contains(name))
               .filter(name -> !List.of("replicaof", "slaveof", "failover").contains(name))
@@ -50,7 +49,7 @@ final class FuzzTest {
   @TempDir Path folder;
 
   @Test
-  void nonsenseNeitherStopsNorFillsTheServer() throws Exception {
+  void randomInputNeitherStopsTheServerNorLeaksMemory() throws Exception {
     ServerConfig config =
         ServerConfig.of(
             List.of(
@@ -90,7 +89,7 @@ final class FuzzTest {
     }
   }
 
-  /** One connection full of frames. */
+  /** Sends frames over one connection. */
   private static final class Fuzzer {
     private final SplittableRandom random;
     private final List<String> commands;
@@ -109,7 +108,7 @@ final class FuzzTest {
           reader = new Thread(() -> drain(socket));
           reader.start();
           left = send(socket, left);
-          // Half of the connections end in the middle of what they have to say.
+          // Half of the connections close in the middle of a frame.
           if (random.nextBoolean()) {
             reset(socket);
           }
@@ -122,7 +121,7 @@ final class FuzzTest {
       try {
         socket.setSoLinger(true, 0);
       } catch (IOException e) {
-        // The server was quicker.
+        // The server closed the connection first.
       }
     }
 
@@ -141,7 +140,7 @@ final class FuzzTest {
           socket.getOutputStream().write(bytes, cut, bytes.length - cut);
         }
       } catch (IOException e) {
-        return left; // Cut off, as it deserves; the rest goes over the next connection.
+        return left; // Disconnected by the server; the rest uses the next connection.
       }
       return left;
     }

@@ -16,20 +16,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The most frequent requests leave no garbage, so the collector has no work beside them. */
+/** Common requests must not allocate, so that they cause no garbage collection. */
 final class LargeArraysTest {
 
   private static final int BATCH = 20_000;
   private static final int BATCHES = 20;
 
-  /** Of a length that no block of memory is a multiple of: most reads end within one. */
+  /** Its length divides no buffer size, so most reads end in the middle of a request. */
   private static final String SET =
       "*3\r\n$3\r\nSET\r\n$3\r\nkey\r\n$100\r\n" + "v".repeat(100) + "\r\n";
 
   @TempDir Path folder;
 
   @Test
-  void requestsInPipelinesThatAreCutAnywhereNeedNone() throws Exception {
+  void splitPipelinesAllocateNoLargeArrays() throws Exception {
     List<String> directives = List.of("--port", "0", "--dir", folder.toString(), "--save", "");
     try (DataServer server = DataServer.start(ServerConfig.of(directives), status -> {});
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.listen())) {
@@ -52,7 +52,7 @@ final class LargeArraysTest {
     }
   }
 
-  /** By all threads that own data; there is one. */
+  /** The bytes allocated by the server's event loop thread. */
   private static long allocated() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     return Thread.getAllStackTraces().keySet().stream()

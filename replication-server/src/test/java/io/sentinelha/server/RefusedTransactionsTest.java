@@ -18,14 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * What becomes of a transaction when the server refuses its commands, or EXEC itself, is what
- * becomes of it on a real server.
- */
+/** A transaction whose commands or EXEC are rejected must end as it does on redis-server. */
 @NeedsRedis
 final class RefusedTransactionsTest {
 
-  /** What comes when a command is queued and the server has begun to refuse. */
+  /** The commands to send after one is queued and the server has started rejecting. */
   private static final List<String> NEXT =
       List.of("EXEC", "DISCARD", "UNWATCH", "RESET", "WATCH w", "MULTI", "EXEC now", "NOSUCH");
 
@@ -62,15 +59,15 @@ final class RefusedTransactionsTest {
     "GET k, ACL SETUSER default resetkeys, ACL SETUSER default allkeys",
     "PUBLISH c m, ACL SETUSER default resetchannels, ACL SETUSER default allchannels"
   })
-  void itEndsAsOnARealServer(String queued, String begin, String end) throws Exception {
+  void rejectedTransactionEndsAsInRedis(String queued, String begin, String end) throws Exception {
     assertThat(transcript(server.port(), queued, begin, end))
         .isEqualTo(transcript(redis.port(), queued, begin, end));
   }
 
   @Test
-  void itEndsAsOnARealServerWhenDataCannotBeSaved() throws Exception {
+  void transactionEndsAsInRedisAfterAFailedSave() throws Exception {
     for (Path folder : List.of(real, ours)) {
-      Files.createDirectories(folder.resolve("dump.rdb")); // No file can take its place.
+      Files.createDirectories(folder.resolve("dump.rdb")); // A directory there makes the save fail.
     }
     for (int port : new int[] {redis.port(), server.port()}) {
       try (RawClient client = new RawClient(port)) {
@@ -111,7 +108,7 @@ final class RefusedTransactionsTest {
       }
     }
     line(port, end);
-    transcript.removeIf(line -> line.contains("redis_version")); // Told, and of another server.
+    transcript.removeIf(line -> line.contains("redis_version")); // The versions differ.
     return transcript;
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was written is there after the next start, whatever the settings and users are then. */
+/** Written data survives a restart, even if settings or users have changed. */
 final class RestartTest {
 
   @TempDir Path folder;
@@ -34,7 +34,7 @@ final class RestartTest {
   }
 
   @Test
-  void whatOnlyTheServerMayRunIsRunWhenTheFileIsLoaded() throws Exception {
+  void restrictedCommandsAreReplayedFromTheAof() throws Exception {
     String[] renamed = {"--rename-command", "DEL", "", "--rename-command", "SET", "put"};
     run(
         client -> {
@@ -48,7 +48,7 @@ final class RestartTest {
   }
 
   @Test
-  void transactionsAreRunAgainWhateverTheDefaultUserMay() throws Exception {
+  void transactionsAreReplayedRegardlessOfAcls() throws Exception {
     run(
         client -> {
           client.call("MULTI");
@@ -66,7 +66,7 @@ final class RestartTest {
   }
 
   @Test
-  void stringsMayBeLongerThanTheyMayBecomeToday() throws Exception {
+  void savedStringsMayExceedTheCurrentLengthLimit() throws Exception {
     String half = "x".repeat(700_000);
     run(
         client -> {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What CONFIG REWRITE writes of any setting, the next start reads again as it was. */
+/** Every setting that CONFIG REWRITE writes has the same value after a restart. */
 final class RewrittenSettingsTest {
 
   private static final List<String> ODD =
@@ -80,7 +80,7 @@ final class RewrittenSettingsTest {
     return values;
   }
 
-  /** Gives this value to all settings that take it; returns how many did. */
+  /** Sets this value on every setting that accepts it, and returns their number. */
   private static int setAll(Settings settings, String value) {
     int taken = 0;
     for (Setting setting : settings.all()) {

@@ -10,14 +10,16 @@ import java.time.Duration;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-/** Where Java and Linux can, the thread that asks gets short turns, and keeps how nice it is. */
+/**
+ * Where the JVM and kernel support it, a thread gets a short time slice and keeps its nice value.
+ */
 @NeedsLinux
 final class ShortTurnsTest {
 
   private static final String HALF_A_MILLISECOND = "500000";
 
   @Test
-  void itGetsThemWhereThatCanBe() throws Exception {
+  void threadGetsAShortSliceWhereSupported() throws Exception {
     Path thread = Path.of("/proc").resolve(Files.readSymbolicLink(Path.of("/proc/thread-self")));
     String before = slice(thread);
 
@@ -38,7 +40,7 @@ final class ShortTurnsTest {
     return major > 6 || (major == 6 && Integer.parseInt(version[1]) >= 12);
   }
 
-  /** Empty where the system does not tell. */
+  /** Empty if the system does not report it. */
   private static String slice(Path thread) throws IOException {
     Path file = thread.resolve("sched");
     return !Files.exists(file)

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the server does when its process is told to end. */
+/** Tests the shutdown on SIGTERM. */
 final class SignalTest {
 
   @TempDir Path folder;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With real sockets. */
+/** Tests client handling over real sockets: framing, limits, pauses, reply modes and logins. */
 final class SocketTest {
 
   @TempDir Path folder;
@@ -52,7 +52,7 @@ final class SocketTest {
 
   @Test
   @NeedsLinux
-  void whoeverComesFromThisMachineIsLocalOverIpv6Too() throws Exception {
+  void ipv6LoopbackCountsAsLocal() throws Exception {
     int listening = FreePorts.next();
     start("--port", Integer.toString(listening), "--enable-debug-command", "local");
     for (String address : List.of("127.0.0.1", "::1")) {
@@ -142,7 +142,7 @@ final class SocketTest {
   }
 
   @Test
-  void whatIsNoRequestEndsTheConnectionAfterTheRepliesBeforeIt() throws Exception {
+  void protocolErrorClosesTheConnectionAfterEarlierReplies() throws Exception {
     start();
     RawClient client = client();
     client.sendRaw("PING\r\n*1\r\nx\r\n");
@@ -228,7 +228,7 @@ final class SocketTest {
   }
 
   @Test
-  void noReplyIsSentToWhoWantsNone() throws Exception {
+  void clientReplyOffSuppressesReplies() throws Exception {
     start();
     RawClient client = client();
     client.sendRaw("CLIENT REPLY SKIP\r\nSET a 1\r\nGET a\r\n");
@@ -239,7 +239,7 @@ final class SocketTest {
   }
 
   @Test
-  void whoWantsNoRepliesGetsNeitherErrorsNorWhatIsQueuedNorLateOnes() throws Exception {
+  void clientReplyOffSuppressesErrorsQueuedAndDeferredReplies() throws Exception {
     start();
     RawClient client = client();
     List<String> requests =
@@ -271,7 +271,7 @@ final class SocketTest {
   }
 
   @Test
-  void whoWantsNoRepliesGetsWhatItHasSubscribedTo() throws Exception {
+  void clientReplyOffStillDeliversMessages() throws Exception {
     start();
     RawClient client = client();
     client.sendRaw("CLIENT REPLY OFF\r\nSUBSCRIBE news\r\n");
@@ -281,7 +281,7 @@ final class SocketTest {
   }
 
   @Test
-  void onlyWhoSendsNothingIsIdle() throws Exception {
+  void onlySilentClientsTimeOut() throws Exception {
     start("--timeout", "1");
     RawClient operator = client();
     operator.call("CLIENT", "PAUSE", "60000", "WRITE");
@@ -315,7 +315,7 @@ final class SocketTest {
   }
 
   @Test
-  void whatIsNotThereIsRefusedWithTheReason() throws Exception {
+  void unsupportedFeaturesAreRejectedWithAReason() throws Exception {
     start();
     assertThat(client().call("CLUSTER", "INFO"))
         .isEqualTo("-ERR This instance has cluster support disabled\r\n");

@@ -8,17 +8,15 @@ import java.security.KeyStore;
 import java.util.Base64;
 
 /**
- * A certificate for this machine, signed by itself.
+ * A self-signed certificate for localhost.
  *
- * @param store with certificate and key, under {@link #PASSWORD}
- * @param certificate as a file
- * @param key as a file
+ * @param store a key store with the certificate and key, protected by {@link #PASSWORD}
  */
 public record TestCertificate(KeyStore store, Path certificate, Path key) {
 
   static final String PASSWORD = "changeit";
 
-  /** Makes one, with files in a folder. */
+  /** Generates a certificate and its files in a directory. */
   public static TestCertificate make(Path folder)
       throws IOException, GeneralSecurityException, InterruptedException {
     Path file = folder.resolve("keys.p12");

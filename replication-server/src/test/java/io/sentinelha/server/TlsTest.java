@@ -36,13 +36,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Clients that come over TLS are served, and their certificates checked if that is wished. */
+/** Tests TLS connections, client certificates and certificate reloading. */
 @Slow
 final class TlsTest {
 
   private static final char[] PASSWORD = TestCertificate.PASSWORD.toCharArray();
 
-  /** The server looks at its files every ten seconds. */
+  /** The server checks its certificate files every ten seconds. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
@@ -116,7 +116,7 @@ final class TlsTest {
   }
 
   @Test
-  void whatIsNoTlsIsCutOffAndOthersAreServed() throws Exception {
+  void plaintextClientIsDisconnectedAndOthersAreServed() throws Exception {
     try (DataServer server = start("--tls-auth-clients", "no");
         RawClient plain = new RawClient(port)) {
       plain.sendRaw("PING\r\n");

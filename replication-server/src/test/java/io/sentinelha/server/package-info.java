@@ -1,4 +1,4 @@
-/** Tests of the server as a whole, of its sockets and of its arrows. */
+/** Tests of the whole server, its sockets and its package dependencies. */
 @NullMarked
 package io.sentinelha.server;
 

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Waiting for keys, with a command that takes a string away: {@code blget key millis}. */
+/** Tests blocking commands, using a test command that pops a string: {@code blget key millis}. */
 final class BlockingTest {
 
   private final TestEngine server = new TestEngine(families());
@@ -49,7 +49,7 @@ final class BlockingTest {
   }
 
   @Test
-  void whoCameFirstIsServedFirstAndTheOthersWaitOn() {
+  void blockedClientsAreServedInOrder() {
     first.line("blget k 0");
     second.line("blget k 0");
     giver.line("set k one");
@@ -63,7 +63,7 @@ final class BlockingTest {
   }
 
   @Test
-  void theTimeOverAnswers() {
+  void timeoutUnblocksTheClient() {
     first.line("blget k 50");
     server.pass(49);
     assertThat(first.received()).isEmpty();

@@ -14,6 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+/** Tests when and in which order command guards are consulted. */
 final class GuardsTest {
 
   private @Nullable Registry registry;

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Tests the prefetching of keys for pipelined requests. */
 final class LookAheadTest {
 
   private static final int KEYS = 1 << 15;
@@ -72,7 +73,7 @@ final class LookAheadTest {
   }
 
   @Test
-  void whateverArrivesItStaysWithinIt() {
+  void prefetchNeverReadsPastTheInput() {
     SplittableRandom random = new SplittableRandom(5);
     byte[] good = gets(20);
     for (int i = 0; i < 200_000; i++) {

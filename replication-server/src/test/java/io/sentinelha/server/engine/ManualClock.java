@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Time that passes when it is told to, and the tasks that wait for it. */
+/** A clock and scheduler that advance only when a test advances them. */
 public final class ManualClock implements Clock, Scheduler {
 
   private static final long BEGIN = 1_700_000_000_000L;
@@ -25,7 +25,7 @@ public final class ManualClock implements Clock, Scheduler {
   private final List<Task> tasks = new ArrayList<>();
   private long now = BEGIN;
 
-  /** Time that starts at some day of 2023. */
+  /** Starts at a fixed time in 2023. */
   public ManualClock() {}
 
   @Override
@@ -45,7 +45,7 @@ public final class ManualClock implements Clock, Scheduler {
     return () -> task.cancelled = true;
   }
 
-  /** Lets time pass, and runs what becomes due, in order. */
+  /** Advances the time and runs the due tasks in order. */
   public void pass(long millis) {
     long end = now + millis;
     while (true) {

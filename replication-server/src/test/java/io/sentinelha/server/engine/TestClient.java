@@ -14,7 +14,6 @@ public final class TestClient implements Transport {
   public final Client client;
   public boolean closed;
 
-  /** A client that has just connected. */
   public TestClient(Engine engine) {
     this.engine = engine;
     this.client = engine.clients().open(this);
@@ -32,7 +31,7 @@ public final class TestClient implements Transport {
     return received();
   }
 
-  /** As {@link #call}, with the words parted by blanks. */
+  /** Like {@link #call}, with space-separated arguments. */
   public String line(String words) {
     return call(words.split(" "));
   }

@@ -8,16 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** An engine without sockets, with time that stands still, and all that it has propagated. */
+/** An engine without sockets and with a manual clock, which records what it propagates. */
 public final class TestEngine {
 
   public final ManualClock clock = new ManualClock();
   public final Engine engine;
 
-  /** What went into the stream, one effect after the other, with SELECT left out. */
+  /** The propagated commands, without SELECT. */
   public final List<String> stream = new ArrayList<>();
 
-  /** An engine with these families. */
   public TestEngine(List<CommandFamily> families) {
     List<CommandFamily> all = new ArrayList<>(families);
     all.add(registry -> registry.propagation(new Recorder()));
@@ -25,12 +24,11 @@ public final class TestEngine {
     engine.open();
   }
 
-  /** A client that has just connected. */
   public TestClient client() {
     return new TestClient(engine);
   }
 
-  /** Lets time pass; the timers of the engine run. */
+  /** Advances the time and runs the engine's timers. */
   public void pass(long millis) {
     clock.pass(millis);
     engine.updateTime();

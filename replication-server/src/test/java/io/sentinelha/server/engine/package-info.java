@@ -1,4 +1,4 @@
-/** Tests of the machine that runs commands, and what drives it without sockets. */
+/** Tests of the command engine, and helpers that drive it without sockets. */
 @NullMarked
 package io.sentinelha.server.engine;
 

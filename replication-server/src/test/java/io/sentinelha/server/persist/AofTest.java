@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests AOF logging, rewrites and recovery from crashes and corruption. */
 final class AofTest {
 
   private static final String[] ON = {"appendonly", "yes", "appendfsync", "always"};
@@ -42,7 +43,7 @@ final class AofTest {
 
   @Test
   @NeedsRedis
-  void whatWasAnsweredIsThereAfterACrash() throws Exception {
+  void acknowledgedWritesSurviveACrash() throws Exception {
     String digest;
     try (DiskEngine server = new DiskEngine(folder, ON)) {
       server.line("SET a 1");
@@ -204,7 +205,7 @@ final class AofTest {
   }
 
   @Test
-  void aManifestThatNamesWhatIsNotThereEndsTheStart() throws Exception {
+  void missingFileInTheManifestFailsTheStart() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, ON)) {
       server.line("SET a 1");
     }
@@ -217,7 +218,7 @@ final class AofTest {
   }
 
   @Test
-  void itCanBeTurnedOnAndOffWhileTheServerRuns() throws Exception {
+  void aofCanBeToggledAtRunTime() throws Exception {
     String digest;
     try (DiskEngine server = new DiskEngine(folder)) {
       for (int i = 0; i < 2_000; i++) {
@@ -255,7 +256,7 @@ final class AofTest {
 
   @Test
   @NeedsLinux
-  void aWriteThatCannotBeMadeSafeIsNotAnsweredAndOthersAreRefused() throws Exception {
+  void unsyncedWriteGetsNoReplyAndLaterWritesAreRejected() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, ON)) {
       server.line("SET a 1");
     }
@@ -277,7 +278,7 @@ final class AofTest {
   }
 
   @Test
-  void rewritesThatFailAreTriedEverMoreRarely() throws Exception {
+  void failedRewritesBackOff() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, ON)) {
       Files.createDirectories(file("2.base.rdb").resolve("in the way"));
       server.line("CONFIG SET auto-aof-rewrite-min-size 1 auto-aof-rewrite-percentage 1");
@@ -295,7 +296,7 @@ final class AofTest {
   }
 
   @Test
-  void aFileOfTheTimeBeforeManifestsBecomesTheBase() throws Exception {
+  void singleFileAofBecomesTheBase() throws Exception {
     Files.writeString(
         folder.resolve("appendonly.aof"),
         "*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n");
@@ -310,7 +311,7 @@ final class AofTest {
   }
 
   @Test
-  void anUpgradeThatRedisHasBegunIsEnded() throws Exception {
+  void interruptedUpgradeByRedisIsCompleted() throws Exception {
     Files.writeString(
         folder.resolve("appendonly.aof"), "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n");
     Files.createDirectory(folder.resolve("appendonlydir"));

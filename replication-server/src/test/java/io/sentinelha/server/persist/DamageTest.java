@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever bytes are in a file or a payload: they load, or are refused in good order. How many are
- * tried is said by {@code -Ddamage.rounds}, which ones by {@code -Ddamage.seed}.
+ * Randomly corrupted files and payloads must either load or be rejected cleanly. {@code
+ * -Ddamage.rounds} and {@code -Ddamage.seed} set the number of rounds and the seed.
  */
 @Timeout(170)
 @Slow
@@ -62,9 +62,10 @@ final class DamageTest {
   }
 
   @Test
-  void damagedDumpsAreRefusedOrMeanSomething() {
+  void corruptRdbFilesLoadOrAreRejected() {
     byte[] good = DumpBytes.everyForm(12).newForms().newestForms().end();
-    Arrays.fill(good, good.length - 8, good.length, (byte) 0); // Not summed up: all is looked at.
+    // A zero checksum is not verified, so the parser sees every corruption.
+    Arrays.fill(good, good.length - 8, good.length, (byte) 0);
     Forms forms = new Forms(random);
     int loaded = 0;
     for (int round = 0; round < 10 * ROUNDS; round++) {
@@ -85,7 +86,7 @@ final class DamageTest {
   }
 
   @Test
-  void damagedPayloadsAreRefusedOrMeanSomething() throws Exception {
+  void corruptPayloadsLoadOrAreRejected() throws Exception {
     Files.write(folder.resolve("dump.rdb"), DumpBytes.everyForm(12).newForms().newestForms().end());
     try (DiskEngine server = new DiskEngine(folder)) {
       List<byte[]> payloads = new ArrayList<>();
@@ -124,7 +125,7 @@ final class DamageTest {
   }
 
   @Test
-  void damagedCommandFilesAreRefusedOrMeanSomething() throws Exception {
+  void corruptAofFilesLoadOrAreRejected() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, "appendonly", "yes")) {
       for (int i = 0; i < 20; i++) {
         server.call("SET", "key:" + i, "value".repeat(i));

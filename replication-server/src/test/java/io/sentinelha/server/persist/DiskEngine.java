@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** An engine with files in a folder, without sockets; its time passes when it is told to. */
+/** An engine with persistence in a directory, without sockets and with a manual clock. */
 final class DiskEngine implements AutoCloseable {
 
   private static final long PATIENCE_NANOS = 60_000_000_000L;
@@ -25,7 +25,7 @@ final class DiskEngine implements AutoCloseable {
   final Persistence persistence;
   final TestClient client;
 
-  /** With what status the engine has ended; -1 if it has not. */
+  /** The exit status, or -1 while the engine runs. */
   int ended = -1;
 
   private final HelperThread snapshots = new HelperThread("snapshot", true);
@@ -33,9 +33,9 @@ final class DiskEngine implements AutoCloseable {
   private long looks;
 
   /**
-   * Starts, and loads what there is.
+   * Starts the engine and loads its files.
    *
-   * @param directives name and value by turns
+   * @param directives alternating names and values
    */
   DiskEngine(Path folder, String... directives) throws IOException {
     this(true, folder, directives);
@@ -61,7 +61,7 @@ final class DiskEngine implements AutoCloseable {
     }
   }
 
-  /** Starts, and has not begun to load. */
+  /** Starts the engine without loading yet. */
   static DiskEngine beforeLoading(Path folder, String... directives) throws IOException {
     return new DiskEngine(false, folder, directives);
   }
@@ -74,7 +74,7 @@ final class DiskEngine implements AutoCloseable {
     }
   }
 
-  /** Time that passes a little whenever somebody looks at the clock. */
+  /** A clock that advances slightly at every reading. */
   private final class Ticking implements Clock {
     @Override
     public long millis() {
@@ -92,7 +92,7 @@ final class DiskEngine implements AutoCloseable {
     return client.call(words);
   }
 
-  /** With words parted by blanks. */
+  /** Runs a command given as space-separated arguments. */
   String line(String words) {
     return client.line(words);
   }
@@ -101,7 +101,7 @@ final class DiskEngine implements AutoCloseable {
     return line("DEBUG DIGEST").trim();
   }
 
-  /** A field of INFO; empty if it is not there. */
+  /** An INFO field, or an empty string if it is absent. */
   String info(String field) {
     for (String line : line("INFO persistence").split("\r\n", -1)) {
       if (line.startsWith(field + ":")) {
@@ -111,14 +111,14 @@ final class DiskEngine implements AutoCloseable {
     return "";
   }
 
-  /** Lets a turn pass. */
+  /** Runs one event loop iteration. */
   void turn() {
     time.pass(1);
     engine.updateTime();
     engine.endTurn();
   }
 
-  /** Lets time pass until something holds. */
+  /** Advances the time until a condition holds. */
   void await(BooleanSupplier condition) {
     long end = System.nanoTime() + PATIENCE_NANOS;
     for (int i = 0; !condition.getAsBoolean(); i++) {
@@ -133,7 +133,7 @@ final class DiskEngine implements AutoCloseable {
     }
   }
 
-  /** As if the machine had lost its power: nothing more is written. */
+  /** Simulates a power failure: nothing more is written. */
   @Override
   public void close() {
     snapshots.close();

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the memory use of loading an RDB file. */
 final class LoaderTest {
 
   private static final long MOST_BYTES = 16 << 20;
@@ -39,7 +40,7 @@ final class LoaderTest {
   }
 
   @Test
-  void whatADumpSaysAboutItsSizeTakesLittleMemoryWhateverItIs() throws IOException {
+  void sizeHintsCannotExhaustMemory() throws IOException {
     for (int i = 0; i < aside.size(); i++) {
       loader.database(i);
       loader.sizes(Long.MAX_VALUE);
@@ -48,7 +49,7 @@ final class LoaderTest {
   }
 
   @Test
-  void whatWasServedBeforeIsNotHeldOnTo() throws IOException {
+  void replacedDataIsReleased() throws IOException {
     Database served = engine.databases().get(0);
     served.keys().put(item("old"));
     loader.take(new Object[] {item("new")});

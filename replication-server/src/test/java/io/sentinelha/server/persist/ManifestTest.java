@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests parsing and writing the AOF manifest. */
 final class ManifestTest {
 
   @TempDir Path folder;
@@ -22,7 +23,7 @@ final class ManifestTest {
   }
 
   @Test
-  void whatIsWrittenIsReadAgain() throws Exception {
+  void manifestRoundTrips() throws Exception {
     String text =
         """
         file a.2.base.rdb seq 2 type b
@@ -55,7 +56,7 @@ final class ManifestTest {
   }
 
   @Test
-  void whatCannotBeIsRefusedWithTheLine() {
+  void invalidManifestIsRejectedWithItsLineNumber() {
     String[][] wrong = {
       {"file a seq 1 type i\nfile b seq 1 type i\n", "m:2: incremental files are out of sequence"},
       {"file a seq 1 type b\nfile b seq 2 type b\n", "m:2: more than one base file"},

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of a real server load here and ours there, and both see the same data in them. */
+/** RDB files of redis-server load here, and vice versa, with the same data. */
 @NeedsRedis
 final class RealDumpTest {
 

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands of a file lead to the data that they led to when they were written. */
+/** Replaying an AOF reproduces the data that its commands originally produced. */
 final class ReplayTest {
 
   private static final String[] ON = {"appendonly", "yes", "appendfsync", "always"};
 
   @TempDir Path folder;
 
-  /** Starts a server so long after the one before it was started. */
+  /** Starts a server with its clock advanced by the given time. */
   private DiskEngine startedAfter(long millis) throws IOException {
     DiskEngine server = DiskEngine.beforeLoading(folder, ON);
     server.time.pass(millis);

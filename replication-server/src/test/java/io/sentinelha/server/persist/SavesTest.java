@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests SAVE, BGSAVE, save points and loading the RDB file. */
 final class SavesTest {
 
   @TempDir Path folder;
@@ -36,7 +37,7 @@ final class SavesTest {
   }
 
   @Test
-  void nobodyGetsAtDataThatAreNotLoaded() throws Exception {
+  void commandsAreRejectedWhileLoading() throws Exception {
     try (DiskEngine server = new DiskEngine(folder)) {
       server.line("SET a 1");
       server.line("SAVE");
@@ -67,7 +68,7 @@ final class SavesTest {
   }
 
   @Test
-  void enoughChangesAreSavedByThemselves() throws Exception {
+  void savePointTriggersASave() throws Exception {
     try (DiskEngine server = new DiskEngine(folder, "save", "60 2")) {
       server.line("SET a 1");
       server.time.pass(61_000);
@@ -149,7 +150,7 @@ final class SavesTest {
   }
 
   @Test
-  void theEndSavesIfThereAreSavePointsOrItIsToldTo() throws Exception {
+  void shutdownSavesWithSavePointsOrTheSaveOption() throws Exception {
     try (DiskEngine server = new DiskEngine(folder)) {
       server.line("SET a 1");
       assertThat(server.engine.end(EndStep.Wish.PLAIN)).isNull();

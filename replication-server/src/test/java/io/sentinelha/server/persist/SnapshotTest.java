@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A dump shows the data of one instant, whatever happens while it is written. */
+/** A snapshot contains the data of one point in time, whatever happens while it is written. */
 final class SnapshotTest {
 
   private static final int KEYS = 10_000;
@@ -116,7 +116,7 @@ final class SnapshotTest {
 
   @Test
   @Slow
-  void aDumpIsTheStateAtTheCutHoweverWritesGoOn() throws Exception {
+  void snapshotIgnoresConcurrentWrites() throws Exception {
     try (DiskEngine server = new DiskEngine(folder)) {
       fill(server);
       for (int round = 0; round < 3; round++) {
@@ -138,7 +138,7 @@ final class SnapshotTest {
   }
 
   @Test
-  void whatIsGivenUpWhileItIsSyncedTakesNobodysPlace() throws Exception {
+  void snapshotCancelledDuringFsyncIsNotCommitted() throws Exception {
     CountDownLatch syncing = new CountDownLatch(1);
     CountDownLatch synced = new CountDownLatch(1);
     List<String> said = Collections.synchronizedList(new ArrayList<>());

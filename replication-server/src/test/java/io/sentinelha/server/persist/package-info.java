@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of RDB saves, the AOF and loading. */
 @NullMarked
 package io.sentinelha.server.persist;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+/** Tests the RDB checksum. */
 final class Crc64Test {
 
   @Test
@@ -15,7 +16,7 @@ final class Crc64Test {
   }
 
   @Test
-  void itDoesNotMatterHowTheBytesAreCut() {
+  void checksumIsIndependentOfChunking() {
     byte[] bytes = new byte[1000];
     SplittableRandom random = new SplittableRandom(5);
     random.nextBytes(bytes);

@@ -1,6 +1,6 @@
 package io.sentinelha.server.rdb;
 
-/** Keeps nothing of a dump. */
+/** An RDB visitor that discards everything. */
 public final class DeafVisitor implements RdbVisitor {
   @Override
   public void aux(String name, byte[] value) {}

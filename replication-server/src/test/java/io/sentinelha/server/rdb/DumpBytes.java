@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
 
-/** A dump put together by hand, with forms that our writer does not write. */
+/** Builds RDB data byte by byte, including encodings that the server never writes. */
 public final class DumpBytes {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-  /** Begins a dump of a version. */
+  /** Starts an RDB file of the given version. */
   public static DumpBytes version(int version) {
     return new DumpBytes().ascii(String.format("REDIS%04d", version));
   }
 
-  /** Bytes without a beginning. */
+  /** Starts without a header. */
   public static DumpBytes bare() {
     return new DumpBytes();
   }
@@ -36,7 +36,7 @@ public final class DumpBytes {
     return this;
   }
 
-  /** A number, least byte first. */
+  /** Appends a little-endian number. */
   DumpBytes little(long value, int width) {
     for (int i = 0; i < width; i++) {
       out.write((int) (value >>> (8 * i)));
@@ -44,7 +44,7 @@ public final class DumpBytes {
     return this;
   }
 
-  /** A number, least byte last. */
+  /** Appends a big-endian number. */
   DumpBytes big(long value, int width) {
     for (int i = width - 1; i >= 0; i--) {
       out.write((int) (value >>> (8 * i)));
@@ -77,14 +77,14 @@ public final class DumpBytes {
     return out.toByteArray();
   }
 
-  /** The whole, with end mark and checksum. */
+  /** The complete file, with EOF opcode and checksum. */
   public byte[] end() {
     u8(Types.END);
     byte[] all = toBytes();
     return little(Crc64.update(0, all, 0, all.length), 8).toBytes();
   }
 
-  /** A ziplist of texts; what looks like a small number becomes one. */
+  /** A ziplist of strings, with small numbers encoded as integers. */
   static byte[] ziplist(String... elements) {
     DumpBytes body = bare();
     int before = 0;
@@ -127,7 +127,7 @@ public final class DumpBytes {
     }
   }
 
-  /** A listpack of texts, none of them as a number. */
+  /** A listpack of strings, none encoded as an integer. */
   static byte[] listpack(String... elements) {
     DumpBytes body = bare();
     for (String element : elements) {
@@ -153,7 +153,7 @@ public final class DumpBytes {
         .toBytes();
   }
 
-  /** A zipmap with a byte unused behind every value. */
+  /** A zipmap with one unused byte after each value. */
   static byte[] zipmap(String... pairs) {
     DumpBytes map = bare().u8(pairs.length / 2);
     for (int i = 0; i < pairs.length; i += 2) {
@@ -193,7 +193,7 @@ public final class DumpBytes {
     body.u8(0x80 | value.length()).ascii(value).u8(value.length() + 1);
   }
 
-  /** A stream in one of its three forms. */
+  /** A stream in one of its three encodings. */
   DumpBytes stream(int type, String name) {
     key(type, name).length(1).length(16).big(1000, 8).big(0, 8).string(streamNode());
     length(2).length(2000).length(1);
@@ -217,7 +217,7 @@ public final class DumpBytes {
     return length(0);
   }
 
-  /** Every form that a real server of version 7.0 reads. */
+  /** Every encoding that Redis 7.0 reads. */
   public static DumpBytes everyForm(int version) {
     String text = "x".repeat(80);
     DumpBytes dump = version(version).u8(Types.SELECT).length(0);
@@ -262,7 +262,7 @@ public final class DumpBytes {
     return this;
   }
 
-  /** What came with 5.0 and 7.0. */
+  /** The encodings added in Redis 5.0 and 7.0. */
   public DumpBytes newForms() {
     key(Types.HASH_LISTPACK, "hlp").string(listpack("a", "1", "b", "x".repeat(150)));
     key(Types.ZSET_LISTPACK, "zlp").string(listpack("a", "-inf", "b", "2.25"));
@@ -274,7 +274,7 @@ public final class DumpBytes {
     return stream(Types.STREAM_2, "s2");
   }
 
-  /** What came later. */
+  /** The encodings added after Redis 7.0. */
   public DumpBytes newestForms() {
     u8(Types.SLOT_INFO).length(1).length(2).length(3);
     key(Types.SET_LISTPACK, "slp").string(listpack("a", "b", "3"));

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+/** Tests LZF compression and decompression. */
 final class LzfTest {
 
   private final SplittableRandom random = new SplittableRandom(3);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong with a packed value is noticed, and said with the place. */
+/** Corrupt compact encodings are detected and reported with their offset. */
 final class PackedTest {
 
   private static List<String> all(Packed packed) throws IOException {
@@ -94,7 +94,7 @@ final class PackedTest {
         .hasMessageContaining("1 fields where 2 were announced");
   }
 
-  /** A dump that has this string at an offset, and is read up to there. */
+  /** An input that is positioned at this string, at the given offset. */
   private static RdbInput input(byte[] content, int offset) throws IOException {
     ByteBuffer dump = ByteBuffer.allocate(offset + 5 + content.length);
     dump.position(offset).put((byte) 0x80).putInt(content.length).put(content);

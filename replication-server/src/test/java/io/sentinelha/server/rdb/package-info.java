@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of the RDB format. */
 @NullMarked
 package io.sentinelha.server.rdb;
 

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is rehearsed for the archive of classes must be what the server does, without errors. */
+/** The warm-up workload must run without errors and exercise both replication roles. */
 @Slow
 final class RehearsalTest {
 
@@ -20,7 +20,7 @@ final class RehearsalTest {
   @TempDir Path folder;
 
   @Test
-  void itWritesReadsSavesLeadsAndFollowsWithoutAnError() throws Exception {
+  void warmUpRunsWithoutErrors() throws Exception {
     Path socket = folder.resolve("s");
     try (DataServer server =
         DataServer.start(
@@ -46,7 +46,7 @@ final class RehearsalTest {
             client.call("INFO", "stats").lines().filter(l -> l.startsWith("sync_")).toList();
         assertThat(syncs).hasSize(3).doesNotContain("sync_full:0", "sync_partial_ok:0");
         assertThat(client.call("ROLE")).contains("master");
-        // A dump may still be in progress when the next is asked for.
+        // A BGSAVE may still be running when the next one is requested.
         assertThat(stats)
             .filteredOn(line -> !line.startsWith("cmdstat_bgsave:"))
             .allMatch(line -> line.contains("failed_calls=0"));

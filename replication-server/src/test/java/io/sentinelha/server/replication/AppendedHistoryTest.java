@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An append-only file says which history its data belong to, and how far they have come. */
+/** The AOF records the replication ID and offset, which allows a partial resync after a kill. */
 final class AppendedHistoryTest {
 
   private static final String NOWHERE = "1";
 
-  /** Microseconds for each key, so that a rewrite stays under way. */
+  /** A delay per key, in microseconds, that keeps a rewrite running. */
   private static final String SLOW = "60000000";
 
   @TempDir private Path folder;
@@ -29,7 +29,7 @@ final class AppendedHistoryTest {
     return Node.ours(files, Stream.concat(usual.stream(), Stream.of(more)).toArray(String[]::new));
   }
 
-  /** What the disk has at this moment: what is left of the server if it is killed now. */
+  /** Copies the files as a kill at this moment would leave them. */
   private Path remains(Path files) throws IOException {
     Path copy = folder.resolve("copy" + ++copies);
     Files.createDirectories(copy.resolve("appendonlydir"));
@@ -68,17 +68,17 @@ final class AppendedHistoryTest {
       master.line("SELECT 0");
       master.line("EXEC");
     }
-    // What expires later would be written behind a copy of the files that is made now.
+    // A later expiry would be written after the files are copied.
     Node.until(() -> master.info("db0").contains("expires=0"));
   }
 
-  /** What has expired goes at its own time on each. */
+  /** Each server removes expired keys at a different time. */
   private static void hasTheSame(Node one, Node other) {
     Node.until(() -> one.digest().equals(other.digest()));
   }
 
   @Test
-  void aKilledReplicaGoesOnWhereItWas() throws Exception {
+  void killedReplicaResyncsPartially() throws Exception {
     Path files = folder.resolve("replica");
     try (Node master = Node.ours(folder.resolve("master"));
         Node replica = server(files)) {
@@ -103,7 +103,7 @@ final class AppendedHistoryTest {
   }
 
   @Test
-  void replicasGoOnWithAMasterThatWasKilledAndCameBack() throws Exception {
+  void replicasResyncPartiallyWithARestartedMaster() throws Exception {
     Path files = folder.resolve("master");
     try (Node replica = Node.ours(folder.resolve("replica"))) {
       Path remains;
@@ -126,7 +126,7 @@ final class AppendedHistoryTest {
   }
 
   @Test
-  void whoseLastPositionIsLostAsksForEverything() throws Exception {
+  void lostLastMarkForcesAFullSync() throws Exception {
     Path files = folder.resolve("replica");
     try (Node master = Node.ours(folder.resolve("master"));
         Node replica = server(files)) {
@@ -171,7 +171,7 @@ final class AppendedHistoryTest {
   }
 
   @Test
-  void turnedOnDuringARewriteItHasWhatWasWrittenBetween() throws Exception {
+  void aofEnabledDuringARewriteKeepsInterimWrites() throws Exception {
     Path files = folder.resolve("master");
     try (Node master = Node.ours(files, "--rdb-key-save-delay", SLOW)) {
       master.line("MSET a 1 b 1");
@@ -190,7 +190,7 @@ final class AppendedHistoryTest {
   }
 
   @Test
-  void aReplicaThatRepliesRestOnAcknowledgesOnlyWhatItsFilesHave() throws Exception {
+  void synchronousReplicaAcknowledgesOnlyWhatItsAofHas() throws Exception {
     Path files = folder.resolve("replica");
     try (Node master = Node.ours(folder.resolve("master"));
         Node replica = server(files, "--sync-replicas", "1", "--rdb-key-save-delay", SLOW)) {
@@ -238,7 +238,7 @@ final class AppendedHistoryTest {
 
   @Test
   @NeedsRedis
-  void aRealServerPassesOverThePositions() throws Exception {
+  void redisIgnoresThePositionMarks() throws Exception {
     Path files = folder.resolve("master");
     try (Node master = server(files, "--sync-replicas", "1", "--sync-replicas-timeout", "1")) {
       write(master);

@@ -19,11 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What no master of a test can bring about. */
+/** Tests failures of replicated commands that a real master cannot trigger. */
 final class ApplierTest {
 
   @Test
-  void anExceptionStopsTheStreamAndLeavesDataThatNobodyElseHas() {
+  void exceptionStopsTheStreamAndCountsAsPartlyApplied() {
     List<CommandFamily> families = new ArrayList<>(Families.all());
     families.add(
         registry ->

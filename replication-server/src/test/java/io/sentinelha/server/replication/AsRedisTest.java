@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Conversations that no generated stream holds, with the bundled server and with redis-server. */
+/** Compares edge cases with redis-server that the generated differential tests do not cover. */
 @NeedsRedis
 final class AsRedisTest {
 

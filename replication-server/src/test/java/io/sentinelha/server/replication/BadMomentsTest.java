@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ordinary commands at moments when something else is half done. */
+/** Tests ordinary commands that arrive during a shutdown, load, script or promotion. */
 final class BadMomentsTest {
   @TempDir private Path folder;
 
@@ -30,7 +30,7 @@ final class BadMomentsTest {
                 status::complete);
         RawClient reader = new RawClient(server.listen());
         RawClient writer = new RawClient(server.port())) {
-      reader.call("PING"); // Who has not been accepted by the end is turned away.
+      reader.call("PING"); // A connection that is not accepted before the shutdown is refused.
       writer.call("PING");
       server.requestEnd();
       status.get(40, TimeUnit.SECONDS);
@@ -122,7 +122,7 @@ final class BadMomentsTest {
 
   @Test
   @NeedsRedis
-  void expiredKeysGoEverywhereWhoeverFindsThem() throws Exception {
+  void expiryIsPropagatedWhicheverClientTriggersIt() throws Exception {
     try (Node ours = Node.ours(folder.resolve("ours"), "--rename-command", "SET", "PUT");
         Node real = Node.real(folder.resolve("real"))) {
       real.follow(ours).linked();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whoever follows a replica has what its master has, byte for byte of the stream. */
+/** A sub-replica receives the master's replication stream unchanged. */
 @NeedsRedis
 final class ChainTest {
 
@@ -23,7 +23,7 @@ final class ChainTest {
 
   @ParameterizedTest
   @CsvSource({"true,false,true", "false,true,false", "true,true,true", "false,true,true"})
-  void allHaveTheSame(boolean first, boolean second, boolean third) throws Exception {
+  void allServersHaveTheSameData(boolean first, boolean second, boolean third) throws Exception {
     try (Node top = node(first, "top");
         Node middle = node(second, "middle");
         Node end = node(third, "end")) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is counted and logged, here and in redis-server. */
+/** Compares statistics and logs with those of redis-server. */
 @NeedsRedis
 final class CountersTest {
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Servers that are started as charts and roles start them. */
+/** Starts servers with the configurations that common Helm charts and Ansible roles generate. */
 final class DeployedConfigTest {
 
   @TempDir private Path folder;

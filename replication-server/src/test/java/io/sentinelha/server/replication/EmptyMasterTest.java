@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replica with data does not throw them away because its master has come back without. */
+/** A replica keeps its data when its master restarts empty. */
 @NeedsRedis
 final class EmptyMasterTest {
 
@@ -32,7 +32,7 @@ final class EmptyMasterTest {
     master.close();
   }
 
-  /** A master with a key and a replica of ours; then the master is born again without. */
+  /** Starts a master with one key and a replica, then restarts the master without data. */
   private void reborn() throws Exception {
     master.line("SET k v");
     replica.follow(master).caughtUpWith(master);
@@ -43,7 +43,7 @@ final class EmptyMasterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"disabled", "on-empty-db", "swapdb"})
-  void theDataStay(String how) throws Exception {
+  void replicaKeepsItsData(String how) throws Exception {
     replica.line("CONFIG SET repl-diskless-load " + how);
     reborn();
     Node.until(() -> replica.info("master_refused_empty").equals("1"));
@@ -53,7 +53,7 @@ final class EmptyMasterTest {
   }
 
   @Test
-  void whoeverListensHearsOfIt() throws Exception {
+  void refusalIsPublished() throws Exception {
     replica.line("SET k v");
     try (RawClient listener = new RawClient(replica.port())) {
       listener.call("SUBSCRIBE", "+refused-empty-master");
@@ -74,7 +74,7 @@ final class EmptyMasterTest {
   }
 
   @Test
-  void whoSaysItOnceMoreMeansIt() throws Exception {
+  void repeatedReplicaofOverridesTheRefusal() throws Exception {
     reborn();
     Node.until(() -> replica.info("master_refused_empty").equals("1"));
     assertThat(replica.line("REPLICAOF 127.0.0.1 " + master.port())).isEqualTo("+OK\r\n");
@@ -83,7 +83,7 @@ final class EmptyMasterTest {
   }
 
   @Test
-  void itCanBeTurnedOff() throws Exception {
+  void protectionCanBeDisabled() throws Exception {
     replica.line("CONFIG SET replica-refuse-empty-master no");
     reborn();
     replica.caughtUpWith(master);
@@ -101,7 +101,7 @@ final class EmptyMasterTest {
   void aMasterThatDeletedEverythingItselfIsFollowed() throws Exception {
     master.line("SET k v");
     replica.follow(master).caughtUpWith(master);
-    replica.line("REPLICATION FENCE 1"); // It hears nothing for a while.
+    replica.line("REPLICATION FENCE 1"); // Disconnects the replica for a while.
     master.line("FLUSHALL");
     for (int i = 0; i < 40; i++) {
       master.call("SET", "x", "y".repeat(1000));

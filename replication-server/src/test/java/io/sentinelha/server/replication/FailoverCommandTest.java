@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** FAILOVER: the part of the master goes to a replica. */
+/** Tests the FAILOVER command, which hands the master role to a replica. */
 final class FailoverCommandTest {
 
   @TempDir Path folder;
 
   @Test
-  void whatCannotBeIsRefusedAsRedisDoes() throws Exception {
+  void invalidRequestsAreRejectedAsInRedis() throws Exception {
     try (TestServer server = new TestServer(folder)) {
       assertThat(server.line("FAILOVER"))
           .isEqualTo("-ERR FAILOVER requires connected replicas.\r\n");
@@ -37,7 +37,7 @@ final class FailoverCommandTest {
   }
 
   @Test
-  void writesWaitUntilItIsCalledOff() throws Exception {
+  void writesArePausedUntilAbort() throws Exception {
     try (TestServer server = new TestServer(folder);
         RawClient writer = server.connect();
         WireReplica replica = new WireReplica(server.port())) {
@@ -61,7 +61,7 @@ final class FailoverCommandTest {
   }
 
   @Test
-  void aReplicaThatNeverCatchesUpEndsIt() throws Exception {
+  void laggingReplicaCausesATimeout() throws Exception {
     try (TestServer server = new TestServer(folder);
         WireReplica replica = new WireReplica(server.port())) {
       replica.fullSync();
@@ -75,7 +75,7 @@ final class FailoverCommandTest {
   }
 
   @Test
-  void byForceItGoesOnWhenTheTimeIsUp() throws Exception {
+  void forceProceedsAfterTheTimeout() throws Exception {
     try (TestServer server = new TestServer(folder);
         FakeMaster target = new FakeMaster();
         WireReplica replica = behind(server, target)) {
@@ -116,7 +116,9 @@ final class FailoverCommandTest {
     }
   }
 
-  /** A replica that lacks a write and never acknowledges it; it says that it is the other one. */
+  /**
+   * A fake replica that lacks a write, never acknowledges it, and announces the target's address.
+   */
   private static WireReplica behind(TestServer server, FakeMaster identity) throws Exception {
     WireReplica replica = new WireReplica(server.port());
     replica.fullSync(identity.port());
@@ -128,7 +130,7 @@ final class FailoverCommandTest {
 
   @Test
   @NeedsRedis
-  void aRealReplicaTakesOverAndWeFollowItWithoutAFullSync() throws Exception {
+  void failoverToARedisReplicaNeedsNoFullSync() throws Exception {
     try (TestServer server = new TestServer(folder);
         RealServer real =
             RealServer.start(

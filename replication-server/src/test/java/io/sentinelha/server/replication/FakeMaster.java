@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A master that says what a test tells it to, byte by byte. */
+/** A scripted master that sends exactly the bytes that a test gives it. */
 final class FakeMaster implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 40_000;
@@ -41,7 +41,7 @@ final class FakeMaster implements AutoCloseable {
     return this;
   }
 
-  /** Whether nobody connects for so long. */
+  /** Whether no replica connects within the given time. */
   boolean isLeftAlone(int millis) throws IOException {
     listener.setSoTimeout(millis);
     try {
@@ -54,7 +54,7 @@ final class FakeMaster implements AutoCloseable {
     }
   }
 
-  /** The next command of the replica, parted by blanks; newlines before it are left out. */
+  /** The replica's next command as space-separated arguments. Skips keep-alive newlines. */
   String command() throws IOException {
     String header = line();
     while (header.isEmpty()) {
@@ -139,10 +139,7 @@ final class FakeMaster implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits for a replica to connect and to ask for data. One that has ended meanwhile may have come
-   * before it, and is passed over.
-   */
+  /** Waits for a replica to connect and send PSYNC. Skips connections that have already closed. */
   String acceptNext() throws IOException {
     Optional<String> asked = Optional.empty();
     while (asked.isEmpty()) {
@@ -150,7 +147,7 @@ final class FakeMaster implements AutoCloseable {
       try {
         asked = Optional.of(greet());
       } catch (SocketTimeoutException e) {
-        throw e; // It is there, and says nothing.
+        throw e; // The replica is connected but silent.
       } catch (IOException e) {
         asked = Optional.empty();
       }
@@ -158,14 +155,14 @@ final class FakeMaster implements AutoCloseable {
     return asked.get();
   }
 
-  /** Sends all data, and waits until the replica has them. */
+  /** Sends a full sync and waits for its acknowledgement. */
   FakeMaster full(String id, long offset, byte[] dump) throws IOException {
     send("+FULLRESYNC " + id + " " + offset + "\r\n$" + dump.length + "\r\n").send(dump);
     acknowledged(offset);
     return this;
   }
 
-  /** Cuts the connection. */
+  /** Closes the connection. */
   FakeMaster cut() throws IOException {
     socket.close();
     return this;

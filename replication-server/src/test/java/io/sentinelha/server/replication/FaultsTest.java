@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a master sends that cannot be used leaves everything as it was. */
+/** Unusable data from a master leaves the replica's data unchanged. */
 @Slow
 final class FaultsTest {
 
@@ -52,7 +52,7 @@ final class FaultsTest {
     master.send("+FULLRESYNC " + id + " " + offset + "\r\n$" + dump.length + "\r\n").send(dump);
   }
 
-  /** The replica goes on where it was, with the data that it had. */
+  /** Asserts that the replica resumes at its previous offset with its previous data. */
   private void assertNothingIsLost() throws Exception {
     master.accept();
     assertThat(master.greet()).isEqualTo("PSYNC " + ID + " 1001");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A fenced replica follows nobody until it is told whom. */
+/** A fenced replica does not replicate until the fence is lifted. */
 final class FenceTest {
 
   private static final String ID = "a".repeat(40);
@@ -53,7 +53,7 @@ final class FenceTest {
   }
 
   @Test
-  void whoSaysWhomToFollowLiftsTheFence() throws Exception {
+  void replicaofLiftsTheFence() throws Exception {
     replica.line("REPLICATION FENCE 3");
     assertThat(replica.follow(master.port()).info("replication_fenced_epoch")).isEmpty();
     assertThat(master.accept().greet()).isEqualTo("PSYNC " + ID + " 1001");
@@ -63,7 +63,7 @@ final class FenceTest {
   }
 
   @Test
-  void whoeverPutTheFenceUpCanLiftItUnlessAnotherCameSince() throws Exception {
+  void unfenceWorksUnlessALaterEpochHasFenced() throws Exception {
     replica.line("REPLICATION FENCE 4");
     assertThat(replica.line("REPLICATION UNFENCE 3")).startsWith("-STALEEPOCH Epoch 3 is over");
     assertThat(replica.info("replication_fenced_epoch")).isEqualTo("4");
@@ -75,7 +75,7 @@ final class FenceTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void anOrderFromBeforeTheFenceIsRefused(boolean inTransaction) throws Exception {
+  void replicaofFromAnEarlierEpochIsRejected(boolean inTransaction) throws Exception {
     try (FakeMaster other = new FakeMaster()) {
       String order = "REPLICAOF 127.0.0.1 " + other.port();
       replica.line("REPLICATION FENCE 4");
@@ -101,7 +101,7 @@ final class FenceTest {
   }
 
   @Test
-  void anEpochHoldsForOneOrder() throws Exception {
+  void epochAppliesToOneReplicaofOnly() throws Exception {
     String order = "REPLICAOF 127.0.0.1 " + master.port();
     replica.line("REPLICATION FENCE 4");
 
@@ -146,7 +146,7 @@ final class FenceTest {
     assertThat(master.accept().command()).isEqualTo("PING");
   }
 
-  /** It would say offset 0, and count as one that has nothing that others lack. */
+  /** It would report offset 0, and so appear to have no data worth keeping. */
   @Test
   @Slow
   void aReplicaThatIsLoadingIsNotFenced() throws Exception {
@@ -161,7 +161,7 @@ final class FenceTest {
   }
 
   @Test
-  void aFileThatIsNoFenceEndsTheStartWithASentence() throws Exception {
+  void corruptFenceFileFailsTheStartWithAMessage() throws Exception {
     replica.close();
     Files.writeString(folder.resolve("replication.fence"), "epoch");
     org.assertj.core.api.Assertions.assertThatThrownBy(() -> Node.ours(folder))
@@ -177,7 +177,7 @@ final class FenceTest {
   }
 
   @Test
-  void aMasterCannotHandItsPartToAFencedReplica() throws Exception {
+  void failoverToAFencedReplicaIsRejected() throws Exception {
     replica.line("REPLICATION FENCE 3");
     assertThat(replica.line("PSYNC " + ID + " 1001 FAILOVER"))
         .isEqualTo("-ERR PSYNC FAILOVER comes too late: this replica was fenced.\r\n");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A fenced replica gets the end of the stream from another one, which has more of it. */
+/** A fenced replica fetches missing writes from another fenced replica that is ahead. */
 final class FetchTest {
 
   @TempDir private Path folder;
@@ -42,7 +42,7 @@ final class FetchTest {
 
   @ParameterizedTest
   @CsvSource({"10, 0", "1000, 1"})
-  void itGetsWhatItLacksAndStaysFenced(int writes, int fullSyncs) throws Exception {
+  void replicaFetchesMissingWritesAndStaysFenced(int writes, int fullSyncs) throws Exception {
     write(writes);
 
     assertThat(fetch(5)).isEqualTo("+OK\r\n");
@@ -61,7 +61,7 @@ final class FetchTest {
   }
 
   @Test
-  void afterwardsItCanGoOnWithItsMaster() throws Exception {
+  void replicaResyncsPartiallyAfterAFetch() throws Exception {
     write(10);
     fetch(5);
     Node.until(() -> behind.info("slave_repl_offset").equals(ahead.info("slave_repl_offset")));
@@ -101,7 +101,7 @@ final class FetchTest {
   }
 
   @Test
-  void aFailureIsToldUntilTheNextEpoch() throws Exception {
+  void failureIsReportedUntilTheNextEpoch() throws Exception {
     write(1);
     ahead.line("CONFIG SET requirepass secret");
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Small things that applications rely on, each tried on redis-server as well. */
+/** Tests details that applications rely on, against both the bundled server and redis-server. */
 final class FinePointsTest {
   @TempDir private Path folder;
 
@@ -62,7 +62,7 @@ final class FinePointsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @NeedsRedis
-  void whoWaitsGetsNothingThatExpiredWithinATransaction(boolean isOurs) throws Exception {
+  void blockedClientGetsNoKeyThatExpiredDuringATransaction(boolean isOurs) throws Exception {
     try (Node server = isOurs ? Node.ours(folder) : Node.real(folder);
         RawClient waiting = new RawClient(server.port())) {
       waiting.send("BRPOP", "k", "0");

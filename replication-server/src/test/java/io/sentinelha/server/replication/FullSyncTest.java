@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real server follows ours from the beginning. */
+/** Tests full syncs from the bundled master to a redis-server replica. */
 final class FullSyncTest {
 
   private static final int KEYS = 20_000;
@@ -32,9 +32,9 @@ final class FullSyncTest {
     TestServer.eventually(() -> TestServer.info(replica, "master_link_status").equals("up"));
   }
 
-  /** Both stand at the same offset, and then have the same data. */
+  /** Waits until both have the same offset, then compares their data. */
   static void haveTheSame(TestServer master, RawClient replica) throws Exception {
-    // PINGs of the master move its offset: what was written is the measure.
+    // The master's PINGs keep moving its offset, so compare with the offset after the writes.
     long offset = Long.parseLong(master.info("master_repl_offset"));
     TestServer.eventually(
         () -> Long.parseLong(TestServer.info(replica, "slave_repl_offset")) >= offset);

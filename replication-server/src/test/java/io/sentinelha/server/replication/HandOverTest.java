@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A master asks its supervisors for a successor before it ends. */
+/** A master asks its supervisors to promote a replica before it shuts down. */
 final class HandOverTest {
 
   private static final String CHANNEL = "__sentinel__:hello";
@@ -27,14 +27,14 @@ final class HandOverTest {
     return replica;
   }
 
-  /** So the end need not wait for it. */
+  /** Lets the replica catch up, so that the shutdown need not wait for it. */
   private static void hasEverything(TestServer server, WireReplica replica) throws Exception {
     String offset = server.info("master_repl_offset");
     replica.send("REPLCONF ACK " + offset);
     TestServer.eventually(() -> server.info("slave0").contains("offset=" + offset + ","));
   }
 
-  /** Someone who hears what supervisors hear. */
+  /** A client that subscribes to the hello channel, as a supervisor does. */
   private static RawClient listener(TestServer server) throws IOException {
     RawClient listener = server.connect();
     assertThat(listener.call("SUBSCRIBE", CHANNEL)).contains("subscribe");
@@ -51,7 +51,7 @@ final class HandOverTest {
   }
 
   @Test
-  void itEndsOnceItHasBeenMadeAReplica() throws Exception {
+  void masterShutsDownAfterItsDemotion() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "600");
         WireReplica replica = replicaOf(server);
         RawClient caller = server.connect();
@@ -69,7 +69,7 @@ final class HandOverTest {
   }
 
   @Test
-  void whoeverDoesNothingIsFollowedByTheNextAndThenItEnds() throws Exception {
+  void unresponsiveSupervisorsAreSkippedBeforeShutdown() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "20");
         WireReplica replica = replicaOf(server);
         RawClient supervisor = listener(server)) {
@@ -103,7 +103,7 @@ final class HandOverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"SHUTDOWN NOSAVE NOW", "SHUTDOWN NOSAVE FORCE"})
-  void whoIsInAHurryAsksNobody(String order) throws Exception {
+  void immediateShutdownSkipsTheHandover(String order) throws Exception {
     try (TestServer server = new TestServer(folder);
         WireReplica replica = replicaOf(server);
         RawClient supervisor = listener(server)) {
@@ -114,7 +114,7 @@ final class HandOverTest {
   }
 
   @Test
-  void itAsksNobodyWhenSwitchedOff() throws Exception {
+  void handoverCanBeDisabled() throws Exception {
     try (TestServer server = new TestServer(folder, "--hand-over-on-shutdown", "no");
         WireReplica replica = replicaOf(server);
         RawClient supervisor = listener(server)) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a replica is told, byte for byte. */
+/** Checks the exact bytes that the master sends to a replica. */
 @SuppressWarnings("StringConcatToTextBlock") // Lines of the protocol end with CRLF.
 final class HandshakeTest {
 
@@ -77,7 +77,7 @@ final class HandshakeTest {
     server.line("set k v");
     assertThat(replica.isSilent(2_500)).isTrue();
     replica.send("REPLCONF ACK 0");
-    // PINGs may stand between, and count.
+    // PINGs may appear in between, and count toward the offset.
     assertThat(replica.upTo(SET).replace("*1\r\n$4\r\nPING\r\n", "")).isEqualTo(SELECT);
   }
 
@@ -110,7 +110,7 @@ final class HandshakeTest {
   }
 
   @Test
-  void whoWantsTheSnapshotAloneIsCutOffBehindIt() throws Exception {
+  void rdbOnlyReplicaIsDisconnectedAfterTheSnapshot() throws Exception {
     TestServer server = server();
     WireReplica replica = replica(server);
     replica.send("REPLCONF rdb-only 1");
@@ -122,7 +122,7 @@ final class HandshakeTest {
   }
 
   @Test
-  void aReplicaThatWasCutOffGoesOnWhereItWas() throws Exception {
+  void disconnectedReplicaResyncsPartially() throws Exception {
     TestServer server = server();
     WireReplica.Synced synced;
     try (WireReplica first = new WireReplica(server.port())) {
@@ -152,7 +152,7 @@ final class HandshakeTest {
   }
 
   @Test
-  void aHistoryThatIsNotOursAndBytesThatAreNotThereNeedAFullSync() throws Exception {
+  void unknownIdOrMissingBacklogNeedsAFullSync() throws Exception {
     TestServer server = server();
     WireReplica.Synced synced = replica(server).fullSync();
     for (String request :
@@ -181,7 +181,7 @@ final class HandshakeTest {
     assertThat(replica.bytes(1)).isEqualTo("\n");
     assertThat(replica.bytes(1)).isEqualTo("\n");
     assertThat(server.info("slave0")).contains("state=wait_bgsave");
-    replica(server).send("PSYNC ? -1"); // Enough of them: no more delay.
+    replica(server).send("PSYNC ? -1"); // Enough replicas are waiting, so the delay ends.
     assertThat(replica.line()).startsWith("+FULLRESYNC");
   }
 
@@ -204,7 +204,7 @@ final class HandshakeTest {
     }
   }
 
-  /** Unless the machine was so busy that the file was complete before; hence until it succeeds. */
+  /** Retries, because on a busy machine the file may be complete before the replica arrives. */
   @Test
   void aReplicaThatComesWhileASnapshotGoesIntoAFileGetsTheSameOne() throws Exception {
     TestServer server = server("--repl-diskless-sync", "no");
@@ -220,7 +220,7 @@ final class HandshakeTest {
       first.send("PSYNC ? -1");
       String answer = first.line();
       assertThat(answer).startsWith("+FULLRESYNC");
-      server.line("set k v"); // Behind the cut: both must get it.
+      server.line("set k v"); // Written after the snapshot started: both must get it.
       late.send("PSYNC ? -1");
       if (!late.line().equals(answer)) {
         return false;
@@ -263,7 +263,7 @@ final class HandshakeTest {
     replica.fullSync();
     TestServer.eventually(
         () -> {
-          replica.send("REPLCONF ACK 0"); // Each time: the lag is that of the last one.
+          replica.send("REPLCONF ACK 0"); // Repeated, because the lag counts from the last ACK.
           return server
               .info("slave0")
               .equals("ip=replica.example,port=7000,state=online,offset=0,lag=0");

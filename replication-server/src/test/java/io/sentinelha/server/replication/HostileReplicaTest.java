@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whatever a replica does, its master and the other replicas go on. */
+/** A misbehaving replica does not affect the master or the other replicas. */
 final class HostileReplicaTest {
 
   @TempDir private Path folder;
@@ -56,7 +56,7 @@ final class HostileReplicaTest {
 
   @Test
   @NeedsRedis
-  void oneThatStandsStillIsCutOffAndComesBack() throws Exception {
+  void stalledReplicaIsDisconnectedAndReconnects() throws Exception {
     Path files = Files.createDirectory(folder.resolve("real"));
     try (RealServer frozen = RealServer.start(files, "--repl-diskless-load", "disabled");
         RawClient client = new RawClient(frozen.port());

@@ -10,9 +10,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests finding the EOF mark of a diskless sync. */
 final class IncomingDumpTest {
 
-  /** Repeats itself, so that its beginning may be the end of something else. */
+  /** A repetitive mark, so that partial matches overlap. */
   private static final String MARK = "ab".repeat(15) + "abcababdaz";
 
   private static final String BEHIND = "*1\r\n$4\r\nPING\r\n";

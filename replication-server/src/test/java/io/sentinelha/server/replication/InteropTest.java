@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Servers of both kinds in a row, each following the one before it, have the same data after
- * everything that happens to replicas: cut links, a promotion, restarts.
+ * A chain of bundled and Redis servers keeps identical data through disconnections, a promotion and
+ * restarts.
  */
 @NeedsRedis
 final class InteropTest {
@@ -27,7 +27,7 @@ final class InteropTest {
   private static final int BATCH = 500;
   private static final String TEXT = "v".repeat(64);
 
-  /** A PING of a master moves its offset, which must be its replicas' when it is demoted. */
+  /** A PING would advance the master's offset, which must equal its replicas' at its demotion. */
   private static final String[] DIRECTIVES = {
     "--repl-backlog-size", "256mb", "--repl-ping-replica-period", "3600"
   };
@@ -49,7 +49,7 @@ final class InteropTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"real ours", "ours real", "ours real ours", "real ours real"})
-  void allHaveTheSameWhateverHappens(String row) throws Exception {
+  void chainStaysConsistentThroughFaults(String row) throws Exception {
     for (String kind : row.split(" ", -1)) {
       members.add(start(kind.equals("ours"), fresh()));
     }
@@ -123,7 +123,7 @@ final class InteropTest {
     }
   }
 
-  /** Keys that were written last live for some milliseconds still. */
+  /** The most recent keys expire within milliseconds. */
   private static boolean nothingExpiresSoon(Node master) throws IOException {
     long before = master.number("expired_keys");
     MixedWrites.lookAtAll(master.port());
@@ -135,7 +135,7 @@ final class InteropTest {
     assertSame(master, replica);
   }
 
-  /** The first follows it, and nobody needs a full sync for that. */
+  /** Promotes a replica. The former master replicates from it, and no full sync is needed. */
   private void theSecondIsPromoted() throws Exception {
     Node former = node(0);
     Node promoted = node(1);
@@ -151,7 +151,7 @@ final class InteropTest {
     assertThat(promoted.number("sync_full")).isEqualTo(fullSyncs);
   }
 
-  /** The master with its data; each replica with what it saved, then with nothing. */
+  /** Restarts the master with its data, and each replica first with and then without its data. */
   private void everybodyIsRestarted() throws Exception {
     restart(1, true);
     for (int i = 0; i < members.size(); i++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a replica of ours says to a master, and what it makes of its answers, byte for byte. */
+/** Checks the exact bytes that a replica sends to its master, and how it handles the replies. */
 final class LinkTest {
 
   private static final String ID = "a".repeat(40);
@@ -56,7 +56,7 @@ final class LinkTest {
   void theMasterSeesTheSourceAddress() throws Exception {
     try (Node real = Node.real(folder.resolve("real"));
         Node bound = Node.ours(folder.resolve("bound"), "--bind-source-addr", "127.0.0.2")) {
-      real.line("CONFIG SET protected-mode no"); // It takes only 127.0.0.1 for local.
+      real.line("CONFIG SET protected-mode no"); // Redis treats only 127.0.0.1 as local.
       bound.follow(real).linked();
 
       assertThat(real.info("slave0")).startsWith("ip=127.0.0.2,");
@@ -106,7 +106,7 @@ final class LinkTest {
   }
 
   @Test
-  void whatStandsInATransactionCountsWhenItHasEnded() throws Exception {
+  void transactionAdvancesTheOffsetAtExec() throws Exception {
     syncAt1000();
     String begin = encoded("MULTI") + encoded("SET n 1");
     master.send(begin);
@@ -131,7 +131,7 @@ final class LinkTest {
   }
 
   @Test
-  void aQuestionForTheOffsetIsAnsweredAtOnceWithoutItself() throws Exception {
+  void getAckIsAnsweredWithThePrecedingOffset() throws Exception {
     syncAt1000();
     String set = encoded("SET n 1");
     master.send(set + GETACK);
@@ -140,7 +140,7 @@ final class LinkTest {
   }
 
   @Test
-  void whatIsNoCommandEndsTheLinkAndWhatCouldBeGoneOnFrom() throws Exception {
+  void protocolErrorClosesTheLinkAndForcesAFullSync() throws Exception {
     syncAt1000();
     master.send("SET n 1\r\n");
     assertThat(master.isClosed()).isTrue();
@@ -159,7 +159,7 @@ final class LinkTest {
   }
 
   @Test
-  void aMasterThatCannotJustNowIsAskedTheSameAgain() throws Exception {
+  void temporarilyUnavailableMasterGetsTheSamePsyncAgain() throws Exception {
     syncAt1000();
     master.cut().accept();
     assertThat(master.greet()).isEqualTo("PSYNC " + ID + " 1001");
@@ -192,7 +192,7 @@ final class LinkTest {
   }
 
   @Test
-  void whatHasExpiredIsGoneForClientsAndThereForTheMaster() throws Exception {
+  void expiredKeyIsHiddenFromClientsButNotFromTheMaster() throws Exception {
     syncAt1000();
     String stream = encoded("SET n 5 PXAT 1") + encoded("INCR n");
     master.send(stream);
@@ -247,7 +247,7 @@ final class LinkTest {
   }
 
   @Test
-  void whatArrivesInPiecesIsUnderstood() throws Exception {
+  void fragmentedInputIsParsed() throws Exception {
     syncAt1000();
     String stream = encoded("MULTI") + encoded("SET n 1") + encoded("EXEC") + encoded("SET m 2");
     for (byte one : stream.getBytes(ISO_8859_1)) {

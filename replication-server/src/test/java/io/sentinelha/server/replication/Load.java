@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Keys of all types, and a write load that goes on until it is closed. */
+/** Writes keys of all types in the background until it is closed. */
 final class Load implements AutoCloseable {
 
   private final Thread thread;
   private volatile boolean stopped;
   private final AtomicLong writes = new AtomicLong();
 
-  /** Begins to write to a server of this machine. */
+  /** Starts writing to a local server. */
   Load(int port) {
     thread = new Thread(() -> run(port), "load");
     thread.setDaemon(true);
@@ -33,18 +33,17 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /** Writes so far. */
   long writes() {
     return writes.get();
   }
 
-  /** Fills a server, which nobody follows yet: what DEBUG makes is not passed on. */
+  /** Fills a server that has no replicas yet, because keys created by DEBUG are not propagated. */
   static void fill(RawClient client, int count) throws IOException {
     client.call("debug", "populate", Integer.toString(count), "string", "64");
     write(client, count / 10);
   }
 
-  /** Writes so often, to keys of all types. */
+  /** Sends the given number of writes, to keys of all types. */
   static void write(RawClient client, int times) throws IOException {
     SplittableRandom random = new SplittableRandom(3);
     for (int i = 0; i < times; i++) {
@@ -72,7 +71,7 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /** Writes no more; what was written has been answered. */
+  /** Stops writing, after the last write has been answered. */
   void stop() {
     stopped = true;
     try {

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Where writes wait for replicas, a master that came back without some of them is not followed, and
- * confirms nothing.
+ * With sync-replicas, a master that restarts without confirmed writes confirms nothing, and its
+ * replicas keep their data.
  */
 @Slow
 final class LostWritesTest {
@@ -68,7 +68,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void whoSaysItOnceMoreMeansIt() throws Exception {
+  void repeatedReplicaofOverridesTheRefusal() throws Exception {
     restart("empty");
     Node.until(() -> replica.info("master_lost_writes").equals("1"));
     master.line("SET other w");
@@ -102,7 +102,7 @@ final class LostWritesTest {
     assertThat(master.line("REPLCONF history " + claim + "000")).startsWith("-LOSTWRITES");
   }
 
-  /** As in a failover: the other replica is fenced, and then told whom to follow. */
+  /** As in a failover: fences the other replica, then points it at the new master. */
   @ParameterizedTest
   @CsvSource({"empty, fenced", "empty, former", "heir, fenced", "heir, former"})
   void aSuccessorThatIsRestartedAtOnceMustHaveKeptEverything(String files, String who)
@@ -183,7 +183,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void whatAReplicaMerelyHoldsCountsForNothingOnceAWriteIsConfirmed() throws Exception {
+  void holdsClaimIsIgnoredAfterTheFirstConfirmedWrite() throws Exception {
     assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).isEqualTo("+OK\r\n");
     replica.close();
     restart("empty");
@@ -191,7 +191,7 @@ final class LostWritesTest {
     assertThat(master.line("REPLCONF holds other:5:1/9.0.5")).startsWith("-LOSTWRITES");
   }
 
-  /** What it wrote in between has raised its offset, and is in its file. */
+  /** The writes in between have raised its offset, and are in its file. */
   @Test
   void aMasterThatCameBackEmptyIsStillFoundOutAfterAnotherRestart() throws Exception {
     replica.close();
@@ -241,7 +241,7 @@ final class LostWritesTest {
   @CsvSource({
     "own, 99999, -LOSTWRITES",
     "own, 1, +OK", // Its rank is from before a time without sync-replicas.
-    "1, 99999, +OK" // That of another group, or of one that was built anew since.
+    "1, 99999, +OK" // The rank of another group, or of one that was recreated.
   })
   void aHigherRankCountsInTheSameEraAndBeyondTheMastersOffset(String era, long offset, String reply)
       throws Exception {
@@ -255,7 +255,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void aReplicaThatHasMoreIsWaitedForUntilSomebodyGivesItUp() throws Exception {
+  void masterAwaitsAReplicaThatIsAheadUntilOverridden() throws Exception {
     String keeper = "127.0.0.1:" + replica.port();
     restart("empty");
     Node.until(() -> master.info("master_awaits_replicas").equals(keeper));
@@ -287,7 +287,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void aSupervisorThatRepeatsItsOrderDoesNotMeanIt() throws Exception {
+  void supervisorsRepeatedReplicaofIsNoOverride() throws Exception {
     restart("empty");
     Node.until(() -> replica.info("master_lost_writes").equals("1"));
 
@@ -299,7 +299,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void aMasterThatIsDemotedFollowsNobodyUntilItsFenceIsLifted() throws Exception {
+  void demotedMasterDoesNotReplicateUntilUnfenced() throws Exception {
     replica.line("REPLICAOF NO ONE");
     String stream = master.info("master_replid");
     String demote = "REPLICATION DEMOTE 4 127.0.0.1 " + replica.port();
@@ -314,7 +314,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void anOrderToBeDemotedThatComesAfterALaterPromotionIsRefused() throws Exception {
+  void demoteAfterALaterPromotionIsRejected() throws Exception {
     replica.line("REPLICATION FENCE 5");
     replica.line("REPLICAOF NO ONE");
 
@@ -323,7 +323,7 @@ final class LostWritesTest {
     assertThat(replica.info("role")).isEqualTo("master");
   }
 
-  /** Replicas that have more cannot be heard before; this one loads for four seconds. */
+  /** Replicas cannot report newer data while the master loads, which takes four seconds here. */
   @Test
   void theTimeInWhichNothingIsConfirmedBeginsWhenTheDataAreLoaded() throws Exception {
     master.line("DEBUG POPULATE 4000");
@@ -367,7 +367,7 @@ final class LostWritesTest {
   }
 
   @Test
-  void aSupervisorsLateOrderToFollowTheSameMasterLiftsNoFence() throws Exception {
+  void lateReplicaofForTheSameMasterLiftsNoFence() throws Exception {
     replica.line("REPLICATION FENCE 3");
 
     replica.line("MULTI");

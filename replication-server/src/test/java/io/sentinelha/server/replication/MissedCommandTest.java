@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replica that cannot do what its master has done stops there, and says so. */
+/** A replica that cannot execute a replicated command stops before it and reports that. */
 final class MissedCommandTest {
 
   private static final String ID = "a".repeat(40);
@@ -45,7 +45,7 @@ final class MissedCommandTest {
     master.full(ID, offset, DumpBytes.version(10).u8(0xfe, 0).key(0, "k").string(value).end());
   }
 
-  /** It has stopped at this offset because of this command. */
+  /** Asserts that the replica has stopped at this offset because of this command. */
   private void assertStopped(String command, long offset) throws Exception {
     assertThat(master.isClosed()).isTrue();
     Node.until(() -> replica.info("replica_incomplete").equals("1"));
@@ -74,7 +74,7 @@ final class MissedCommandTest {
         "FUNCTION LOAD nonsense",
         "INCR",
       })
-  void nothingCountsFromTheCommandOn(String command) throws Exception {
+  void offsetStopsBeforeTheFailedCommand(String command) throws Exception {
     master.send(SET + encoded(command) + encoded("INCR n"));
     assertStopped(
         command.startsWith("FUNCTION")
@@ -85,7 +85,7 @@ final class MissedCommandTest {
   }
 
   @Test
-  void aFullSyncBringsWhatItDid() throws Exception {
+  void fullSyncRestoresTheMissingEffect() throws Exception {
     master.send(UNKNOWN);
     assertStopped("hpexpireat", 1000);
     master.accept();
@@ -100,7 +100,7 @@ final class MissedCommandTest {
 
   @Test
   @Slow
-  void aMasterThatDoesItAllTheTimeIsAskedLessAndLessOften() throws Exception {
+  void repeatedFailuresBackOff() throws Exception {
     long begin = System.nanoTime();
     for (int i = 0; i < 3; i++) {
       master.send(UNKNOWN).accept().greet();
@@ -110,7 +110,7 @@ final class MissedCommandTest {
   }
 
   @Test
-  void whoeverListensHearsOfItWithoutArguments() throws Exception {
+  void failureIsPublishedWithoutArguments() throws Exception {
     try (RawClient listener = new RawClient(replica.port())) {
       listener.call("SUBSCRIBE", "+refused-master-command");
       master.send(UNKNOWN);
@@ -130,7 +130,7 @@ final class MissedCommandTest {
         "REPLCONF odd",
         "SELECT 3",
       })
-  void whatChangesNoDataStopsNobody(String command) throws Exception {
+  void failedCommandWithoutDataDoesNotStopTheStream(String command) throws Exception {
     String stream = encoded(command) + SET;
     master.send(stream);
     assertThat(master.acknowledged(1001)).isEqualTo(1000 + stream.length());
@@ -146,7 +146,7 @@ final class MissedCommandTest {
   }
 
   @Test
-  void nobodyGoesOnFromHalfATransaction() throws Exception {
+  void partlyAppliedTransactionPreventsPartialResync() throws Exception {
     try (Node other = Node.ours(folder.resolve("other"))) {
       other.follow(replica).linked();
       master.send(SET);
@@ -185,7 +185,8 @@ final class MissedCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"HPEXPIREAT", "LPUSH"})
   void aRestartDoesNotJumpOverIt(String command) throws Exception {
-    boolean isKnown = command.equals("LPUSH"); // Then the half of the transaction before it is run.
+    // Then the first half of the transaction is executed.
+    boolean isKnown = command.equals("LPUSH");
     master.send(SET + encoded("MULTI") + encoded("INCR n") + encoded(command + " k 1"));
     master.send(encoded("EXEC"));
     assertStopped(command.toLowerCase(Locale.ROOT), 1000 + SET.length());

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Writes of all kinds, one after the other, until it is stopped. */
+/** Sends writes of all kinds in sequence until it is stopped. */
 final class MixedWrites implements AutoCloseable {
 
   private static final int KEYS = 300;
@@ -38,7 +38,7 @@ final class MixedWrites implements AutoCloseable {
   private final AtomicLong count = new AtomicLong();
   private final CompletableFuture<Void> done;
 
-  /** Begins to write to a server of this machine. */
+  /** Starts writing to a local server. */
   MixedWrites(int port) {
     done = CompletableFuture.runAsync(() -> run(port));
   }
@@ -61,7 +61,6 @@ final class MixedWrites implements AutoCloseable {
     }
   }
 
-  /** One command. */
   static void write(RawClient client, SplittableRandom random) throws IOException {
     if (random.nextInt(20) == 0) {
       client.send("SELECT", Integer.toString(random.nextInt(DATABASES)));
@@ -72,8 +71,8 @@ final class MixedWrites implements AutoCloseable {
   }
 
   /**
-   * Looks at all keys that may expire soon, so that the master deletes those that have: looking for
-   * them by itself takes a real one minutes where most keys expire late.
+   * Reads all keys that may expire soon, so that the master deletes the expired ones. Active expiry
+   * in Redis can take minutes when most keys expire much later.
    */
   static void lookAtAll(int port) throws IOException {
     StringBuilder exists = new StringBuilder("EXISTS");
@@ -88,7 +87,7 @@ final class MixedWrites implements AutoCloseable {
     }
   }
 
-  /** Waits until so many more have been written. */
+  /** Waits for the given number of further writes. */
   void more(long commands) {
     long end = count.get() + commands;
     Node.until(() -> count.get() >= end || done.isDone());

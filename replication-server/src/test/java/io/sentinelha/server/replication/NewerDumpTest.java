@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests loading RDB files of newer Redis and Valkey versions. */
 final class NewerDumpTest {
 
   @Test
@@ -56,7 +57,7 @@ final class NewerDumpTest {
     "redis-8.8-xnack.rdb, XNACK",
     "valkey-9.1-hexpire.rdb, a hash field has a time to live"
   })
-  void whatWouldBeLostIsRefusedByName(String file, String name) throws IOException {
+  void unsupportedDataIsRejectedByName(String file, String name) throws IOException {
     try (InputStream dump = NewerDumpTest.class.getResourceAsStream(file)) {
       RdbReader reader =
           new RdbReader(

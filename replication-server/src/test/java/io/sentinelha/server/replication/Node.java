@@ -15,10 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** A server, ours or a real one, with a client of a test. */
+/** A bundled server or a redis-server, with a test client. */
 public final class Node implements AutoCloseable {
 
-  /** For everything that a busy machine may take long for. */
+  /** A timeout that is generous enough for a busy machine. */
   public static final Duration PATIENCE = Duration.ofSeconds(40);
 
   private final Runnable stop;
@@ -31,7 +31,7 @@ public final class Node implements AutoCloseable {
     this.client = new RawClient(port);
   }
 
-  /** One of ours, with files in this folder. */
+  /** Starts a bundled server in this directory. */
   public static Node ours(Path folder, String... directives) throws Exception {
     return ours(FreePorts.next(), folder, directives);
   }
@@ -58,7 +58,7 @@ public final class Node implements AutoCloseable {
     return new Node(DataServer.start(ServerConfig.of(all), status -> {})::close, port);
   }
 
-  /** A real one, with files in this folder. */
+  /** Starts a redis-server in this directory. */
   public static Node real(Path folder, String... directives) throws Exception {
     Files.createDirectories(folder);
     List<String> all = new ArrayList<>(List.of("--repl-diskless-sync-delay", "0"));
@@ -76,12 +76,12 @@ public final class Node implements AutoCloseable {
     return client.call(words);
   }
 
-  /** With words parted by blanks. */
+  /** Runs a command given as space-separated arguments. */
   public String line(String words) throws IOException {
     return client.call(words.split(" ", -1));
   }
 
-  /** A field of INFO; empty if it is not there. */
+  /** An INFO field, or an empty string if it is absent. */
   public String info(String field) throws IOException {
     for (String line : line("INFO everything").split("\r\n", -1)) {
       if (line.startsWith(field + ":")) {
@@ -108,13 +108,13 @@ public final class Node implements AutoCloseable {
     return this;
   }
 
-  /** Waits until the stream of the master arrives. */
+  /** Waits until the link to the master is up. */
   public Node linked() {
     until(() -> info("master_link_status").equals("up"));
     return this;
   }
 
-  /** Waits until it has everything that the master has. */
+  /** Waits until this replica has caught up with the master. */
   public void caughtUpWith(Node master) {
     until(
         () ->

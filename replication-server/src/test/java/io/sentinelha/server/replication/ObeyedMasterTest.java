@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a master says that it has done is done here, too, even where a client may not. */
+/** Replicated and logged commands are applied even where a client's would be rejected. */
 final class ObeyedMasterTest {
 
   @TempDir private Path folder;
@@ -36,7 +36,7 @@ final class ObeyedMasterTest {
     master.close();
   }
 
-  /** Turns the append-only file on, and waits until it counts. */
+  /** Enables the AOF and waits for its initial rewrite. */
   private void append() throws Exception {
     assertThat(replica.line("CONFIG SET appendonly yes")).isEqualTo("+OK\r\n");
     Node.until(
@@ -60,7 +60,7 @@ final class ObeyedMasterTest {
   }
 
   @Test
-  void whatClientsMayDoHereIsNoMatterOfTheMaster() throws Exception {
+  void clientRestrictionsDoNotApplyToTheMaster() throws Exception {
     replica.line("CONFIG SET proto-max-bulk-len 1mb");
     try (RawClient still = new RawClient(replica.port())) {
       still.call("ACL", "SETUSER", "boss", "on", "nopass", "+@all", "~*", "&*");
@@ -81,7 +81,7 @@ final class ObeyedMasterTest {
   }
 
   @Test
-  void soIsWhatAFileSays() throws Exception {
+  void clientRestrictionsDoNotApplyToTheAof() throws Exception {
     replica.line("REPLICAOF NO ONE");
     append();
     replica.line("MULTI");

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real server that was cut off goes on where it was. */
+/** A disconnected redis-server replica resumes with a partial resync. */
 final class PartialSyncTest {
 
   @TempDir Path folder;

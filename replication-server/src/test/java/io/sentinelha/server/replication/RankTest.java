@@ -58,7 +58,7 @@ final class RankTest {
   }
 
   @Test
-  void whoFollowsTheSuccessorOutranksAFormerMasterThatIsFurther() throws Exception {
+  void newMastersReplicaOutranksAFormerMasterWithAHigherOffset() throws Exception {
     replica.line("REPLICATION FENCE 7");
     replica.line("REPLICAOF NO ONE");
     writeUnconfirmed(master);
@@ -116,7 +116,7 @@ final class RankTest {
   }
 
   @Test
-  void whoHasCopiedAMasterThatTellsNoTermHasNoRank() throws Exception {
+  void replicaOfAMasterWithoutATermHasNoRank() throws Exception {
     try (Node plain = Node.ours(folder.resolve("plain"));
         Node fresh = Node.ours(folder.resolve("fresh"), SYNCED)) {
       assertThat(rankOf(fresh)).isEqualTo(Rank.NONE);

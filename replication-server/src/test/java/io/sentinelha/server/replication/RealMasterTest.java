@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A replica of ours has the data of a real master, whatever happens between them. */
+/** A bundled replica keeps the same data as its redis-server master. */
 @NeedsRedis
 final class RealMasterTest {
 
@@ -37,7 +37,7 @@ final class RealMasterTest {
   }
 
   @Test
-  void aLinkThatIsCutIsGoneOnWith() throws Exception {
+  void brokenLinkResyncsPartially() throws Exception {
     try (Node master = Node.real(folder.resolve("real"), "--repl-backlog-size", "100mb");
         Node replica = Node.ours(folder.resolve("ours"))) {
       try (MixedWrites load = new MixedWrites(master.port())) {
@@ -76,7 +76,7 @@ final class RealMasterTest {
   }
 
   @Test
-  void theAppendOnlyFileIsWrittenAnew() throws Exception {
+  void fullSyncRewritesTheAof() throws Exception {
     Path files = folder.resolve("ours");
     String digest;
     try (Node master = Node.real(folder.resolve("real"))) {
@@ -113,7 +113,7 @@ final class RealMasterTest {
   static void assertSame(Node master, Node replica) throws Exception {
     replica.caughtUpWith(master);
     Node.until(() -> replica.info("slave_repl_offset").equals(master.info("master_repl_offset")));
-    // What has expired and not been found yet is in a digest, and not in the one after.
+    // Expired keys that are not yet deleted would make the digests differ.
     Node.until(() -> replica.digest().equals(master.digest()));
     assertThat(replica.info("unexpected_error_replies")).isEqualTo("0");
   }

@@ -21,7 +21,7 @@ final class ReleasedFilesTest {
 
   @ParameterizedTest(name = "appendonly {0}")
   @ValueSource(strings = {"yes", "no"})
-  void theyOpenWhole(String appendOnly) throws Exception {
+  void releasedFilesLoadCompletely(String appendOnly) throws Exception {
     Path dir = folder.resolve("data");
     Path released = copy("released", dir);
     try (Node ours =

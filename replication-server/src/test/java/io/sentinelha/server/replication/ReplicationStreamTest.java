@@ -9,7 +9,7 @@ import io.sentinelha.server.replication.stream.ReplicationSettings;
 import io.sentinelha.server.replication.stream.ReplicationStream;
 import org.junit.jupiter.api.Test;
 
-/** The stream and its backlog. */
+/** Tests the replication backlog and its cursors. */
 final class ReplicationStreamTest {
 
   private static final int BLOCK = 64 << 10;
@@ -57,7 +57,7 @@ final class ReplicationStreamTest {
   }
 
   @Test
-  void theByteAfterTheLastCanBeGoneOnFromAndNoLaterOne() {
+  void streamResumesAtItsEndButNotBeyond() {
     stream.create();
     append("abc");
     assertThat(stream.has(4)).isTrue();
@@ -92,7 +92,7 @@ final class ReplicationStreamTest {
   }
 
   @Test
-  void whatAReplicaHasNotReadStaysAndGoesWhenItHas() {
+  void unreadBlocksAreRetainedUntilRead() {
     stream.create();
     ReplicationStream.Cursor slow = stream.cursorAtEnd();
     fill(3 * BACKLOG);
@@ -103,7 +103,7 @@ final class ReplicationStreamTest {
   }
 
   @Test
-  void whatAReplicaThatIsGoneHasNotReadGoesWithIt() {
+  void closingACursorReleasesItsBlocks() {
     stream.create();
     ReplicationStream.Cursor slow = stream.cursorAtEnd();
     fill(3 * BACKLOG);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who was a replica becomes a master and the other way round, and nobody copies all data. */
+/** Promotions and demotions need no full sync. */
 @NeedsRedis
 final class RolesTest {
 
@@ -139,7 +139,7 @@ final class RolesTest {
   }
 
   @Test
-  void aHandoverIsFollowedByWhoHandsOver() throws Exception {
+  void formerMasterReplicatesFromItsSuccessor() throws Exception {
     try (Node first = node(true, "first");
         Node second = node(true, "second")) {
       first.line("SET k v");

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The end waits for replicas. */
+/** A master's shutdown waits for its replicas. */
 final class ShutdownTest {
 
   @TempDir Path folder;
@@ -25,7 +25,7 @@ final class ShutdownTest {
   }
 
   @Test
-  void itEndsWhenTheReplicaHasEverything() throws Exception {
+  void shutdownCompletesWhenTheReplicaCatchesUp() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "60");
         WireReplica replica = behind(server);
         RawClient caller = server.connect();
@@ -43,7 +43,7 @@ final class ShutdownTest {
   }
 
   @Test
-  void itEndsWithoutWaitingWhenTold() throws Exception {
+  void shutdownNowDoesNotWait() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "60");
         WireReplica replica = behind(server)) {
       server.client.send("SHUTDOWN", "NOSAVE", "NOW");
@@ -63,7 +63,7 @@ final class ShutdownTest {
   }
 
   @Test
-  void itEndsWhenTheTimeIsOver() throws Exception {
+  void shutdownCompletesAfterTheTimeout() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "1");
         WireReplica replica = behind(server)) {
       server.client.send("SHUTDOWN", "NOSAVE");
@@ -73,7 +73,7 @@ final class ShutdownTest {
   }
 
   @Test
-  void itCanBeCalledOff() throws Exception {
+  void shutdownCanBeAborted() throws Exception {
     try (TestServer server = new TestServer(folder, "--shutdown-timeout", "60");
         WireReplica replica = behind(server);
         RawClient caller = server.connect()) {

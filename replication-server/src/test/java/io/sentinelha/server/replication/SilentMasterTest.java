@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A master that comes back confirms nothing for 2.5 seconds, and must be found in that time. */
+/** A restarted master confirms nothing for 2.5 s, so replicas must reconnect within that time. */
 final class SilentMasterTest {
 
   @TempDir private Path folder;

@@ -9,16 +9,17 @@ import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the distribution of a diskless snapshot to replicas. */
 final class StreamedSnapshotTest {
 
   private static final String MARK = "m".repeat(40);
   private static final String HEADER = "$EOF:" + MARK + "\r\n";
   private static final int CHUNK = 64 << 10;
 
-  /** Its acknowledgement may be there at once, and must not find it in the middle of a snapshot. */
+  /** The transfer must count as complete with its last byte, because the ACK may follow at once. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, CHUNK - 41, CHUNK - 40, CHUNK - 39, CHUNK, 2 * CHUNK - 40})
-  void whoHasTheLastByteOfTheMarkHasTheSnapshot(int size) throws IOException {
+  void transferIsCompleteWithTheLastByteOfTheMark(int size) throws IOException {
     StreamedSnapshot snapshot = new StreamedSnapshot(MARK);
     Payload payload = snapshot.share();
     snapshot.write(new byte[size], 0, size);

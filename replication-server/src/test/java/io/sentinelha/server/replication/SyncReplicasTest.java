@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replies to writes wait for replicas. */
+/** With sync-replicas, the reply to a write waits for acknowledgements. */
 final class SyncReplicasTest {
 
   private static final String UNCONFIRMED =
@@ -28,7 +28,7 @@ final class SyncReplicasTest {
     return server.info("master_repl_offset");
   }
 
-  /** Up to the question that follows the master's term, so that the next one is about a write. */
+  /** Reads up to the GETACK after the term announcement, so that the next one is for a write. */
   private static void join(WireReplica replica) throws Exception {
     replica.fullSync();
     replica.send("REPLCONF ACK 0");
@@ -51,9 +51,9 @@ final class SyncReplicasTest {
     }
   }
 
-  /** Another may have taken its place, whose replica still acknowledges here. */
+  /** A stalled master may have been replaced while its replica still acknowledges. */
   @Test
-  void whoHungConfirmsNothingUntilItWouldKnowOfASuccessor() throws Exception {
+  void stalledMasterSuspendsConfirmations() throws Exception {
     try (TestServer server =
             server("--enable-debug-command", "yes", "--sync-replicas-timeout", "700");
         WireReplica replica = new WireReplica(server.port());
@@ -101,7 +101,7 @@ final class SyncReplicasTest {
   }
 
   @Test
-  void whatIsNotAcknowledgedInTimeIsToldAsSuch() throws Exception {
+  void unacknowledgedWriteGetsUnconfirmed() throws Exception {
     try (TestServer server = server("--sync-replicas-timeout", "200");
         RawClient client = server.connect()) {
       client.sendRaw("get a\r\nset a 1\r\nget a\r\nincr a\r\n");
@@ -160,7 +160,7 @@ final class SyncReplicasTest {
   }
 
   @Test
-  void soDoesThatOfAScriptThatDoesNotNameItsKeys() throws Exception {
+  void scriptWithUndeclaredKeysWaitsForUnconfirmedWrites() throws Exception {
     String once =
         "if redis.call('exists', 'j') == 1 then return 0 end return redis.call('incr', 'j')";
     try (TestServer server = server("--sync-replicas-timeout", "200");
@@ -195,7 +195,7 @@ final class SyncReplicasTest {
   }
 
   @Test
-  void whenTheDirectiveIsTakenBackNobodyWaitsAnyMore() throws Exception {
+  void disablingSyncReplicasReleasesHeldReplies() throws Exception {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.sendRaw("set a 1\r\nget a\r\n");
@@ -238,7 +238,7 @@ final class SyncReplicasTest {
   }
 
   @Test
-  void whoTakesTheDirectiveBackGetsAllItsRepliesInOrder() throws Exception {
+  void clientThatDisablesSyncReplicasGetsItsRepliesInOrder() throws Exception {
     try (TestServer server = server();
         RawClient client = server.connect()) {
       client.sendRaw("ping\r\nget a\r\nconfig set sync-replicas 0\r\nping\r\n");

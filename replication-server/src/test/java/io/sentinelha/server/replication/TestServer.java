@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** One of our servers, in this process, with a client of it. */
+/** An in-process bundled server with a test client. */
 final class TestServer implements AutoCloseable {
 
   static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -21,11 +21,11 @@ final class TestServer implements AutoCloseable {
   private final int port;
   final RawClient client;
 
-  /** With what status it wants to end; -1 if it does not. */
+  /** The requested exit status, or -1 if no shutdown was requested. */
   volatile int ended = -1;
 
   /**
-   * Starts one that saves nothing by itself and does not wait before a full synchronisation.
+   * Starts a server without save points and without a diskless sync delay.
    *
    * @param directives as on the command line: {@code --port 0}
    */
@@ -70,12 +70,12 @@ final class TestServer implements AutoCloseable {
     return client.call(words);
   }
 
-  /** With words parted by blanks. */
+  /** Runs a command given as space-separated arguments. */
   String line(String words) throws IOException {
     return client.call(words.split(" "));
   }
 
-  /** A field of INFO; empty if it is not there. */
+  /** An INFO field, or an empty string if it is absent. */
   String info(String field) throws IOException {
     return info(client, field);
   }
@@ -90,7 +90,7 @@ final class TestServer implements AutoCloseable {
     return "";
   }
 
-  /** Waits until something holds. */
+  /** Waits until a condition holds. */
   static void eventually(Callable<Boolean> condition) {
     await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(condition);
   }

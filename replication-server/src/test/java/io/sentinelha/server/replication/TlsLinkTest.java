@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A replica that is told to use TLS connects with it, and trusts whom it is told to trust. */
+/** With tls-replication, a replica connects over TLS and verifies the master's certificate. */
 @Slow
 final class TlsLinkTest {
 
@@ -50,7 +50,7 @@ final class TlsLinkTest {
   }
 
   @Test
-  void aMasterThatNobodyVouchesForIsNotFollowed() throws Exception {
+  void untrustedMasterCertificateIsRejected() throws Exception {
     TestCertificate own = TestCertificate.make(folder);
     Path elsewhere = java.nio.file.Files.createDirectory(folder.resolve("other"));
     TestCertificate other = TestCertificate.make(elsewhere);

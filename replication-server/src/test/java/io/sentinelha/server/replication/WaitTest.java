@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** WAIT, and writes that need replicas. */
+/** Tests WAIT and min-replicas-to-write. */
 final class WaitTest {
 
   private static final String GETACK = "*3\r\n$8\r\nREPLCONF\r\n$6\r\nGETACK\r\n$1\r\n*\r\n";
@@ -35,7 +35,7 @@ final class WaitTest {
   }
 
   @Test
-  void afterTheTimeItTellsHowManyThereAre() throws Exception {
+  void waitReturnsTheCountAfterTheTimeout() throws Exception {
     try (TestServer server = new TestServer(folder);
         WireReplica replica = new WireReplica(server.port())) {
       replica.fullSync();
@@ -49,7 +49,7 @@ final class WaitTest {
   }
 
   @Test
-  void whoWaitsDoesNotHoldUpOthers() throws Exception {
+  void waitDoesNotBlockOtherClients() throws Exception {
     try (TestServer server = new TestServer(folder);
         RawClient client = server.connect()) {
       client.call("set", "k", "v");
@@ -74,7 +74,7 @@ final class WaitTest {
       replica.fullSync();
       TestServer.eventually(
           () -> {
-            replica.send("REPLCONF ACK 0"); // Each time: it keeps up for a second only.
+            replica.send("REPLCONF ACK 0"); // Repeated, because the allowed lag is one second.
             return server.line("set k v").equals("+OK\r\n");
           });
       TestServer.eventually(() -> server.line("set k v").equals(refusal));

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 
-/** A replica that is a socket and says byte for byte what a test tells it to. */
+/** A scripted replica that sends exactly the bytes that a test gives it. */
 final class WireReplica implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
@@ -24,7 +24,7 @@ final class WireReplica implements AutoCloseable {
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  /** Sends words parted by blanks. */
+  /** Sends a command given as space-separated arguments. */
   void send(String words) throws IOException {
     String[] all = words.split(" ");
     StringBuilder request = new StringBuilder("*" + all.length + "\r\n");
@@ -38,7 +38,7 @@ final class WireReplica implements AutoCloseable {
     socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
   }
 
-  /** The next line, without newlines that only keep the link awake. */
+  /** The next line, skipping keep-alive newlines. */
   String line() throws IOException {
     String line = anyLine();
     while (line.isEmpty()) {
@@ -70,7 +70,7 @@ final class WireReplica implements AutoCloseable {
     return new String(bytes, ISO_8859_1);
   }
 
-  /** Everything up to a text, which is left out. */
+  /** Reads up to a delimiter, and returns what precedes it. */
   String upTo(String end) throws IOException {
     StringBuilder all = new StringBuilder();
     while (all.length() < end.length() || all.indexOf(end, all.length() - end.length()) < 0) {
@@ -79,7 +79,7 @@ final class WireReplica implements AutoCloseable {
     return all.substring(0, all.length() - end.length());
   }
 
-  /** Whether nothing comes for so long. */
+  /** Whether nothing arrives within the given time. */
   boolean isSilent(int millis) throws IOException {
     socket.setSoTimeout(millis);
     in.mark(1);
@@ -94,7 +94,7 @@ final class WireReplica implements AutoCloseable {
     }
   }
 
-  /** Whether the server has closed the connection; waits for it to say anything. */
+  /** Whether the server has closed the connection. Blocks until it sends something or closes. */
   boolean isClosed() throws IOException {
     try {
       return in.read() < 0;
@@ -103,7 +103,7 @@ final class WireReplica implements AutoCloseable {
     }
   }
 
-  /** Says who it is, and what it can. */
+  /** Sends the listening port and capabilities. */
   void introduce(int port) throws IOException {
     send("REPLCONF listening-port " + port);
     send("REPLCONF capa eof capa psync2");
@@ -111,12 +111,12 @@ final class WireReplica implements AutoCloseable {
     line();
   }
 
-  /** Takes a whole snapshot without a known length; returns the offset that it belongs to. */
+  /** Receives a diskless snapshot, and returns its offset. */
   Synced fullSync() throws IOException {
     return fullSync(7000);
   }
 
-  /** As {@link #fullSync()}, by a replica that says that it listens there. */
+  /** Like {@link #fullSync()}, announcing the given port. */
   Synced fullSync(int port) throws IOException {
     introduce(port);
     send("PSYNC ? -1");

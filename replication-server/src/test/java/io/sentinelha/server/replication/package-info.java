@@ -1,4 +1,4 @@
-/** Tests of replication, with real servers on the other side. */
+/** Tests of replication, partly against redis-server. */
 @NullMarked
 package io.sentinelha.server.replication;
 

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Tests parsing the replicaof directive. */
 final class ReplicaOfTest {
 
   @TempDir Path folder;
