@@ -14,6 +14,7 @@ import java.util.List;
  * that it survives a change of Java names or of message texts. The hash codes of enums are avoided
  * because they differ between processes.
  */
+@SuppressWarnings("EnumOrdinal") // Ordinals keep the hash stable when a constant is renamed.
 final class Digest {
 
   private static final List<Class<?>> EVENTS = List.of(Event.class.getPermittedSubclasses());
