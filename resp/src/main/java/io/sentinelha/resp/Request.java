@@ -11,19 +11,15 @@ import java.util.OptionalLong;
 /** A request as a list of binary arguments in a Netty buffer. Argument 0 is the command name. */
 public final class Request {
 
-  /** After a request with more arguments than this the memory for their places is given back. */
-  private static final int KEPT_ARGUMENTS = 256;
-
   private static final int FEW_ARGUMENTS = 8;
 
   private ByteBuf buffer = Unpooled.EMPTY_BUFFER;
-  private int base;
   private int argc;
 
-  /** Offset from {@link #base} and length, alternating. */
+  /** Offset and length, alternating. */
   private int[] places = new int[2 * FEW_ARGUMENTS];
 
-  Request() {}
+  private Request() {}
 
   /** Creates a request from arguments in UTF-8. */
   public static Request of(String... arguments) {
@@ -42,7 +38,7 @@ public final class Request {
     for (byte[] argument : arguments) {
       all.writeBytes(argument);
     }
-    request.bind(all, 0);
+    request.buffer = all;
     return request;
   }
 
@@ -152,7 +148,7 @@ public final class Request {
     out.writeBytes(buffer, start(index), length(index));
   }
 
-  void add(int offset, int length) {
+  private void add(int offset, int length) {
     int at = 2 * argc;
     if (at == places.length) {
       places = Arrays.copyOf(places, 2 * places.length);
@@ -162,24 +158,8 @@ public final class Request {
     argc++;
   }
 
-  void bind(ByteBuf bytes, int start) {
-    buffer = bytes;
-    base = start;
-  }
-
-  /**
-   * Empties the request, so that a stale reference fails instead of reading another one's bytes.
-   */
-  void clear() {
-    argc = 0;
-    buffer = Unpooled.EMPTY_BUFFER;
-    if (places.length > 2 * KEPT_ARGUMENTS) {
-      places = new int[2 * FEW_ARGUMENTS];
-    }
-  }
-
   private int start(int index) {
-    return base + places[2 * checked(index)];
+    return places[2 * checked(index)];
   }
 
   private int checked(int index) {

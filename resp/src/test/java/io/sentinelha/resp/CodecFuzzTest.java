@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -77,28 +78,20 @@ final class CodecFuzzTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
-  void theRequestParserUnderstandsOrRefuses(long seed) {
+  void requestReaderGivesTheSameResultHoweverTheStreamIsCut(long seed) {
     RandomGenerator random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS_PER_SEED; round++) {
       byte[] bytes = bytes(random);
-      ByteBuf buffer = Unpooled.buffer(16);
-      RequestParser parser = new RequestParser(Limits.DEFAULT);
+      boolean authenticated = random.nextBoolean();
       try {
-        for (int from = 0; from < bytes.length; ) {
-          int size = Math.min(bytes.length - from, 1 + random.nextInt(20));
-          buffer.writeBytes(bytes, from, size);
-          from += size;
-          while (parser.parse(buffer, random.nextBoolean())) {
-            readAll(parser.request());
-            parser.consume(buffer);
-          }
-        }
-      } catch (ProtocolException e) {
-        assertThat(e.offset()).isBetween(0L, (long) bytes.length);
+        // Whole requests of an authenticated client take the fast path; single bytes never do.
+        var expected = Requests.read(bytes, () -> 1, authenticated);
+        assertThat(Requests.read(bytes, () -> bytes.length, authenticated)).isEqualTo(expected);
+        assertThat(Requests.read(bytes, () -> 1 + random.nextInt(20), authenticated))
+            .isEqualTo(expected);
       } catch (RuntimeException | AssertionError e) {
         fail("seed " + seed + ", round " + round, e);
       }
-      assertThat(buffer.capacity()).as("memory, seed %s", seed).isLessThan(4 * bytes.length + 64);
     }
   }
 
@@ -131,7 +124,7 @@ final class CodecFuzzTest {
     ByteBuf bytes = Unpooled.buffer();
     int words = 1 + random.nextInt(30);
     for (int i = 0; i < words; i++) {
-      bytes.writeBytes(Chunks.buffer(WORDS[random.nextInt(WORDS.length)]));
+      bytes.writeBytes(WORDS[random.nextInt(WORDS.length)].getBytes(StandardCharsets.ISO_8859_1));
     }
     byte[] array = new byte[bytes.readableBytes()];
     bytes.readBytes(array);
@@ -139,13 +132,5 @@ final class CodecFuzzTest {
       array[random.nextInt(array.length)] = (byte) random.nextInt(256);
     }
     return array;
-  }
-
-  private static void readAll(Request request) {
-    assertThat(request.argc()).isPositive();
-    for (int i = 0; i < request.argc(); i++) {
-      assertThat(request.bytes(i)).hasSize(request.length(i));
-      request.integer(i);
-    }
   }
 }

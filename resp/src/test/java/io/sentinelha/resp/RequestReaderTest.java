@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -83,9 +84,15 @@ final class RequestReaderTest {
       quoteCharacter = '|',
       value = {
         "*x; invalid multibulk length",
+        "*; invalid multibulk length",
+        "*01; invalid multibulk length",
+        "*+1; invalid multibulk length",
         "*2147483648; invalid multibulk length",
         "*1,%3; expected '$', got '%'",
         "*1,$-1; invalid bulk length",
+        "*1,$abc; invalid bulk length",
+        "*1,$; invalid bulk length",
+        "ping 'a'b; unbalanced quotes in request",
         "*1,$1048577; invalid bulk length",
         "*1,$01; invalid bulk length",
         "'\"a; unbalanced quotes in request",
@@ -131,5 +138,27 @@ final class RequestReaderTest {
     other.args().encode(encoder);
     assertThat(new String(encoder.array(), 0, encoder.length(), ISO_8859_1))
         .isEqualTo("*1\r\n$4\r\nPING\r\n");
+  }
+
+  @Test
+  void anOverlongBulkLengthLineIsRefused() {
+    byte[] bytes = ("*1\r\n$" + "1".repeat(70_000)).getBytes(ISO_8859_1);
+    assertThat(Requests.read(bytes, () -> 1_000, true))
+        .containsExactly(List.of("Protocol error: too big bulk count string"));
+  }
+
+  @Test
+  void anIncompleteArgumentTellsTheSizeOfItsRequest() throws ProtocolException {
+    byte[] header = "*1\r\n$100000\r\n".getBytes(ISO_8859_1);
+    RequestReader reader = new RequestReader();
+    assertThat(read(reader, header, 0)).isNegative();
+    assertThat(reader.wanted()).isEqualTo(header.length + 100_000 + 2);
+  }
+
+  @Test
+  void aRequestMayHaveThousandsOfArguments() {
+    String stream = "*5000\r\n" + "$3\r\nabc\r\n".repeat(5_000) + "PING\r\n";
+    assertThat(Requests.read(stream.getBytes(ISO_8859_1), () -> 4_096, true))
+        .containsExactly(Collections.nCopies(5_000, "abc"), List.of("PING"));
   }
 }

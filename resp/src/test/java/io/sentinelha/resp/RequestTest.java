@@ -3,7 +3,6 @@ package io.sentinelha.resp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.netty.buffer.ByteBuf;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,20 +57,14 @@ final class RequestTest {
   }
 
   @Test
-  void aCopyOutlivesTheView() throws ProtocolException {
-    RequestParser parser = new RequestParser(Limits.DEFAULT);
-    ByteBuf in = Chunks.buffer("SET key value\r\n");
-    parser.parse(in, true);
-    Request view = parser.request();
-    Request copy = view.copy();
-    Request tail = view.tail(1);
+  void copyAndTailKeepTheArguments() {
+    Request request = Request.of("SET", "key", "value");
 
-    parser.consume(in);
-    in.clear().writeZero(20);
-
-    assertThat(Chunks.arguments(copy)).containsExactly("SET", "key", "value");
-    assertThat(Chunks.arguments(tail)).containsExactly("key", "value");
-    assertThatExceptionOfType(IndexOutOfBoundsException.class).isThrownBy(() -> view.bytes(0));
+    assertThat(request.copy().argc()).isEqualTo(3);
+    assertThat(request.copy().text(2)).isEqualTo("value");
+    assertThat(request.tail(1).text(0)).isEqualTo("key");
+    assertThatExceptionOfType(IndexOutOfBoundsException.class)
+        .isThrownBy(() -> request.tail(1).bytes(2));
   }
 
   @Test
@@ -82,14 +75,5 @@ final class RequestTest {
     assertThat(request.bytes(1)).containsExactly(0xff);
     assertThat(request.value(0)).isEqualTo(Bytes.utf8("\u00e4"));
     assertThat(request.prefix(0, 1)).containsExactly(0xc3);
-  }
-
-  @Test
-  void manyArgumentsAreRemembered() throws ProtocolException {
-    int count = 5000;
-    String bytes = "*" + count + "\r\n" + "$3\r\nabc\r\n".repeat(count) + "PING\r\n";
-    assertThat(Chunks.requests(bytes, 1 << 20, Limits.DEFAULT, true))
-        .satisfies(all -> assertThat(all.get(0)).hasSize(count).containsOnly("abc"))
-        .hasSize(2);
   }
 }

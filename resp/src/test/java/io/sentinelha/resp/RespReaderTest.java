@@ -20,6 +20,7 @@ import io.sentinelha.resp.RespValue.SetValue;
 import io.sentinelha.resp.RespValue.SimpleString;
 import io.sentinelha.resp.RespValue.Verbatim;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,8 @@ final class RespReaderTest {
   @Test
   void announcedSizesAreNotPreallocated() throws ProtocolException {
     RespReader reader = new RespReader(ReplyLimits.DEFAULT);
-    ByteBuf in = Chunks.buffer("*16000000\r\n:1\r\n$500000000\r\n");
+    ByteBuf in =
+        Unpooled.copiedBuffer("*16000000\r\n:1\r\n$500000000\r\n", StandardCharsets.ISO_8859_1);
     assertThat(reader.read(in)).isEmpty();
     assertThat(in.capacity()).isLessThan(100);
   }
@@ -137,7 +139,7 @@ final class RespReaderTest {
   private static List<RespValue> read(String bytes, int size, ReplyLimits limits)
       throws ProtocolException {
     RespReader reader = new RespReader(limits);
-    ByteBuf all = Chunks.buffer(bytes);
+    ByteBuf all = Unpooled.copiedBuffer(bytes, StandardCharsets.ISO_8859_1);
     ByteBuf buffer = Unpooled.buffer();
     List<RespValue> values = new ArrayList<>();
     while (all.isReadable()) {
