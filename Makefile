@@ -1,6 +1,6 @@
 # Shortcuts for development; "make help" lists them.
 .DEFAULT_GOAL := help
-.PHONY: help build fmt check test test-all it run sim explore mutations demo diff bench-failover bench-server \
+.PHONY: help build fmt lint check test test-all it run sim explore mutations demo diff bench-failover bench-server \
 	bench-switchover bench-restarts bench-save bench-replication bench-full-sync fuzz damage kills group-kills \
 	sync-faults check-protocol dist chaos docs clean
 .PHONY: history-check upgrade-check server-upgrade-check
@@ -24,6 +24,10 @@ dist: ## build the release archive, the Debian package and the image in target/d
 
 fmt: ## format the sources (google-java-format; needs JDK 17 to 24)
 	$(MVN) -q spotless:apply
+
+lint: ## run the format check and all static analysis, without tests
+	rm -rf */target/classes */target/test-classes
+	$(MVN) -T 2 test-compile
 
 check: ## run the format check, static analysis and both tiers of every module except it-tests
 	$(MVN) verify -pl '!it-tests'

@@ -41,6 +41,7 @@
     <second-tier.tags>slow | redis | linux</second-tier.tags>
     <first-tier.tags>!(${second-tier.tags})</first-tier.tags>
     <jit.test.args/>
+    <errorprone.args>-XepDisableWarningsInGeneratedCode</errorprone.args>
 
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -312,6 +313,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- For bin/test: only NullAway, on main code. The other Error Prone checks take minutes. -->
+      <id>quick-checks</id>
+      <properties>
+        <errorprone.args>-XepDisableAllChecks -XepExcludedPaths:.*/src/test/.*</errorprone.args>
+      </properties>
+    </profile>
+    <profile>
       <id>second-tier</id>
       <activation>
         <property>
@@ -339,7 +347,7 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone.args} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin -Xep:MissingSummary:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringSplitter:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -20,7 +20,7 @@ jobs:
         os: [ubuntu-latest, macos-latest]
         java: [17, 21]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -28,7 +28,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: bin/test
+      - run: bin/test --lint
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
