@@ -56,10 +56,10 @@ final class CheckConfigTest {
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out())
         .contains(
-            "warning: " + file + ":1: dir must name a folder that exists: got /no/such/folder",
-            "warning: " + file + ":2: logfile must be in a folder that exists",
-            "warning: " + file + ":3: include cannot be read (no such file or folder)",
-            "warning: " + file + ":5: notification-script for 'orders' must be a program",
+            "warning: " + file + ":1: dir must name an existing directory: got /no/such/folder",
+            "warning: " + file + ":2: logfile must be in an existing directory",
+            "warning: " + file + ":3: include cannot be read (no such file or directory)",
+            "warning: " + file + ":5: notification-script for 'orders' must be an executable",
             "watches 1 masters");
   }
 
@@ -208,7 +208,7 @@ final class CheckConfigTest {
     Outcome outcome = Outcome.of("check-config", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err())
-        .startsWith(file + ":2: tls-port cannot be had: ")
+        .startsWith(file + ":2: tls-port cannot be enabled: ")
         .contains("the key in " + other + " does not belong to the certificate in " + certificate);
   }
 

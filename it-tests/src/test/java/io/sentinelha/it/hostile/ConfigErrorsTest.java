@@ -37,8 +37,8 @@ final class ConfigErrorsTest {
   private static final Map<String, String> CASES = new LinkedHashMap<>();
 
   static {
-    CASES.put("nosuch-directive 1", ":1: nosuch-directive is no directive");
-    CASES.put("\n\nsentinel nosuch orders 1", ":3: nosuch is no directive");
+    CASES.put("nosuch-directive 1", ":1: nosuch-directive is not a known directive");
+    CASES.put("\n\nsentinel nosuch orders 1", ":3: nosuch is not a known directive");
     CASES.put("port", ":1: port takes <port>: got 0 arguments");
     CASES.put("port 1 2", ":1: port takes <port>: got 2 arguments");
     CASES.put("port x", ":1: port must be a whole number: got x");
@@ -50,18 +50,19 @@ final class ConfigErrorsTest {
         ":1: loglevel must be one of debug, verbose, notice, warning, nothing: got loud");
     CASES.put(
         "unixsocketperm 999", ":1: unixsocketperm must be an octal number in 0..777: got 999");
-    CASES.put("dir /no/such", ":1: dir must name a folder that exists: got /no/such");
+    CASES.put("dir /no/such", ":1: dir must name an existing directory: got /no/such");
     CASES.put(
-        "logfile /no/such/log", ":1: logfile must be in a folder that exists: got /no/such/log");
+        "logfile /no/such/log", ":1: logfile must be in an existing directory: got /no/such/log");
     CASES.put(
         "include nosuch.conf",
-        ":1: include cannot be read (no such file or folder): got nosuch.conf");
-    CASES.put("aclfile /no/such", ":1: aclfile must name a file that can be read: got /no/such");
+        ":1: include cannot be read (no such file or directory): got nosuch.conf");
+    CASES.put("aclfile /no/such", ":1: aclfile must name a readable file: got /no/such");
     CASES.put(
         "user alice on >secret +nosuch",
-        ":1: user must have rules of Redis for the user 'alice': Unknown command or category name"
+        ":1: user must have valid ACL rules for the user 'alice': Unknown command or category name"
             + " in ACL");
-    CASES.put("tls-port 1", ":1: tls-port cannot be had: TLS needs tls-cert-file and tls-key-file");
+    CASES.put(
+        "tls-port 1", ":1: tls-port cannot be enabled: TLS needs tls-cert-file and tls-key-file");
     CASES.put(PRIMARY + "sentinel auth-pass orders \"open", ":2: has unbalanced quotes");
     CASES.put(
         "sentinel monitor orders 127.0.0.1 6379",
@@ -75,12 +76,10 @@ final class ConfigErrorsTest {
     CASES.put(
         "sentinel monitor a,b 127.0.0.1 1 1",
         ":1: monitor for 'a,b' must have a name without commas and control characters: got a,b");
-    CASES.put(
-        PRIMARY + PRIMARY.replace("6379", "6380"), ":2: monitor for 'orders' must stand once");
+    CASES.put(PRIMARY + PRIMARY.replace("6379", "6380"), ":2: monitor for 'orders' is a duplicate");
     CASES.put(
         "sentinel down-after-milliseconds nobody 5000",
-        ":1: down-after-milliseconds for 'nobody' is about a master that no 'sentinel monitor'"
-            + " line names");
+        ":1: down-after-milliseconds for 'nobody' refers to a master that has no 'sentinel monitor' line");
     CASES.put(
         PRIMARY + "sentinel down-after-milliseconds orders -5",
         ":2: down-after-milliseconds for 'orders' must be > 0: got -5");
@@ -90,7 +89,7 @@ final class ConfigErrorsTest {
         PRIMARY
             + "sentinel known-sentinel orders 127.0.0.1 1 a\n"
             + "sentinel known-sentinel orders 127.0.0.1 2 a",
-        ":3: known-sentinel for 'orders' must name a peer once: got a");
+        ":3: known-sentinel for 'orders' must not list a peer id with two addresses: got a");
     CASES.put("sentinel myid short", ":1: myid must have 40 characters: got short");
     CASES.put(
         "sentinel current-epoch 18446744073709551615",

@@ -18,11 +18,11 @@ final class WrongConfigTest {
   @ParameterizedTest
   @CsvSource({
     "port 99999, port must be <= 65535: got 99999",
-    "sentinle monitor orders 127.0.0.1 6379 2, sentinle is no directive",
+    "sentinle monitor orders 127.0.0.1 6379 2, sentinle is not a known directive",
     "sentinel monitor orders 127.0.0.1 6379 0, monitor for 'orders' must have quorum > 0: got 0",
     "sentinel down-after-milliseconds mymaster -5,"
         + " down-after-milliseconds for 'mymaster' must be > 0: got -5",
-    "sentinel failover-timeout other 1000, failover-timeout for 'other' is about a master",
+    "sentinel failover-timeout other 1000, failover-timeout for 'other' refers to a master",
   })
   void refusalNamesFileLineAndDirective(String wrong, String complaint)
       throws IOException, InterruptedException {

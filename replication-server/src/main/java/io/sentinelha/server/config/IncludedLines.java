@@ -99,7 +99,7 @@ final class IncludedLines {
       if (hasOneValue) {
         include(origin, words.get(1));
       } else {
-        problems.add(origin + ": include: takes the name of a file, or a pattern");
+        problems.add(origin + ": include: takes a file name or a pattern");
       }
       return;
     }

@@ -121,14 +121,14 @@ final class ServerConfigTest {
     Files.writeString(file, "requirepass secret7\u3000\nmasterauth \u201csecret7\u201d\nport 0");
     assertThat(ServerConfig.of(List.of(file.toString())).warnings())
         .containsExactly(
-            file + ":1: requirepass has an invisible character (U+3000) in a value: type it anew",
+            file + ":1: requirepass has an invisible character (U+3000) in a value: retype it",
             file
                 + ":2: masterauth has typographic quotes around a value, and they are part of it:"
                 + " use plain ones (\")");
     assertThat(problems("requirepass\u00a0secret7"))
         .isEqualTo(
-            "redis.conf:1: requirepass: has an invisible character (U+00A0) behind it where a"
-                + " blank belongs");
+            "redis.conf:1: requirepass: has an invisible character (U+00A0) after it"
+                + " instead of a space");
   }
 
   @Test
@@ -142,7 +142,7 @@ final class ServerConfigTest {
         .isEqualTo(
             "redis.conf:1: include: must not lead back to a file that is being read: redis.conf");
     assertThat(problems("include missing.conf"))
-        .startsWith("redis.conf:1: include: cannot be read (no such file or folder): ");
+        .startsWith("redis.conf:1: include: cannot be read (no such file or directory): ");
   }
 
   @Test

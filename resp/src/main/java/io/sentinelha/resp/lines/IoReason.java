@@ -12,7 +12,7 @@ public final class IoReason {
 
   public static String of(IOException e) {
     if (e instanceof NoSuchFileException) {
-      return "no such file or folder";
+      return "no such file or directory";
     }
     if (e instanceof AccessDeniedException) {
       return "permission denied";

@@ -36,12 +36,10 @@ public final class Slips {
     OptionalInt invisible = invisible(value);
     if (invisible.isPresent()) {
       return Optional.of(
-          "has an invisible character ("
-              + code(invisible.getAsInt())
-              + ") in a value: type it anew");
+          "has an invisible character (" + code(invisible.getAsInt()) + ") in a value: retype it");
     }
     return UNFILLED.matcher(value).matches()
-        ? Optional.of("has a value that looks like a variable that was not filled in")
+        ? Optional.of("has a value that looks like an unexpanded variable")
         : Optional.empty();
   }
 
@@ -49,7 +47,7 @@ public final class Slips {
   public static Optional<String> inName(String word) {
     int end = visiblePart(word).length();
     if (end < word.length() && word.charAt(end) == '=') {
-      return Optional.of("has '=' behind it where a blank belongs");
+      return Optional.of("is followed by '=' instead of a space");
     }
     OptionalInt invisible = invisible(word);
     return invisible.isEmpty()
@@ -57,7 +55,7 @@ public final class Slips {
         : Optional.of(
             "has an invisible character ("
                 + code(invisible.getAsInt())
-                + ") behind it where a blank belongs");
+                + ") after it instead of a space");
   }
 
   /** The part before the first '=' or invisible character; the rest may be a secret. */

@@ -70,10 +70,10 @@ final class Arguments {
 
   private String hint() {
     if (words.get(0).equals("=")) {
-      return " (no '=' belongs there)";
+      return " (remove the '=')";
     }
     boolean comment = words.stream().skip(1).anyMatch(word -> word.startsWith("#"));
-    return comment ? " (a comment needs a line of its own)" : " (a value with blanks needs quotes)";
+    return comment ? " (a comment needs a line of its own)" : " (a value with spaces needs quotes)";
   }
 
   String text(int index) throws BadValue {
@@ -270,9 +270,10 @@ final class Arguments {
       throw new BadValue(
           "must be in 0.."
               + Epoch.MAX
-              + "; elections cannot have led there, so a peer or a tool sent a false epoch and"
-              + " this group cannot fail over any more. To repair it, stop all supervisors of the"
-              + " group, write one sane number (the highest that is left in any of their files, or"
+              + "; elections cannot reach this value, so a peer or a tool sent a bogus epoch"
+              + " and this group can no longer fail over. To repair it, stop all supervisors"
+              + " of the"
+              + " group, write one valid number (the highest valid epoch in any of their files, or"
               + " 1) into every current-epoch, config-epoch and leader-epoch line that is out of"
               + " range, and start them again",
           text);

@@ -40,22 +40,23 @@ final class Checks {
       if (checks.hasSecrets() && sources.files().isReadableByAll(file)) {
         result.warnings.add(
             Problem.ofFile(
-                sources.name(), "holds passwords and can be read by everybody: chmod 600"));
+                sources.name(), "contains passwords and is world-readable: run chmod 600 on it"));
       }
       if (!sources.isFixed() && sources.files().isMountPoint(file)) {
         result.warnings.add(
             Problem.ofFile(
                 sources.name(),
-                "is mounted by itself, so it is overwritten in place, and a loss of power may tear it: mount its folder instead, or use --state-dir"));
+                "is a single-file mount, so it is overwritten in place and a power failure can"
+                    + " corrupt it: mount its directory instead, or use --state-dir"));
       } else if (!sources.isFixed() && !sources.files().isWritable(file.resolveSibling(""))) {
         result.warnings.add(
             Problem.ofFile(
                 sources.name(),
-                "stands in a folder that cannot be written: saving will fail, because a new file is"
-                    + " made beside the old one"));
+                "is in a read-only directory: saving will fail, because it creates a temporary"
+                    + " file there; make the directory writable or use --state-dir"));
       }
     } catch (IOException e) {
-      throw ConfigException.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
+      throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
     }
   }
 
@@ -78,8 +79,7 @@ final class Checks {
         warn(
             "requirepass",
             Optional.empty(),
-            "is not what clients must give: the line 'user default' says otherwise and counts;"
-                + " delete that line to use the password",
+            "is overridden by the 'user default' line: delete that line to use this password",
             "");
       }
     }
@@ -90,7 +90,7 @@ final class Checks {
       warn(
           Directive.USER,
           Optional.empty(),
-          "leaves nobody who could log in: give one of them on and a password or nopass",
+          "lines leave no user who can log in: give one user 'on' and a password or 'nopass'",
           "");
     }
   }
@@ -106,8 +106,8 @@ final class Checks {
       warn(
           first.isPresent() ? Directive.MONITOR : "announce-ip",
           first,
-          "is understood with host names, as if 'sentinel resolve-hostnames yes' stood in the file;"
-              + " Redis Sentinel needs that line",
+          "uses a host name, so 'sentinel resolve-hostnames yes' is assumed; Redis"
+              + " Sentinel requires that line",
           "");
     }
   }
@@ -121,8 +121,8 @@ final class Checks {
           Optional.of(primary.name),
           "should be within down-after-milliseconds ("
               + settings.downAfterMillis()
-              + "): for the rest of the window a master that is cut off acknowledges writes while"
-              + " its successor is elected",
+              + "): otherwise a partitioned master keeps acknowledging writes while its"
+              + " successor is elected",
           settings.guard().maxLagSeconds() + " s");
     }
   }
@@ -144,7 +144,9 @@ final class Checks {
       warn(
           "connection-refused-down-after-milliseconds",
           Optional.of(primary.name),
-          "has no effect: down-after-milliseconds (" + settings.downAfterMillis() + ") is sooner",
+          "has no effect: down-after-milliseconds ("
+              + settings.downAfterMillis()
+              + ") expires first",
           Long.toString(settings.refusedDownAfterMillis()));
     }
   }
@@ -154,7 +156,7 @@ final class Checks {
       warn(
           "known-sentinel",
           Optional.of(primary.name),
-          "is ignored where it names this supervisor itself",
+          "is ignored because it names this supervisor itself",
           "");
     }
   }

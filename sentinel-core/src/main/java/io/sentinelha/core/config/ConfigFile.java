@@ -92,7 +92,7 @@ public final class ConfigFile {
       requireWritable(sources);
       tellOfLink(sources);
     } catch (IOException e) {
-      throw ConfigException.ofFile(sources.name(), "cannot be examined (" + IoReason.of(e) + ")");
+      throw ConfigException.ofFile(sources.name(), "cannot be accessed (" + IoReason.of(e) + ")");
     }
     return new ConfigFile(sources, loaded, newId);
   }
@@ -104,10 +104,9 @@ public final class ConfigFile {
       throw ConfigException.ofFile(
           fixed ? folder.toString() : sources.name(),
           fixed
-              ? "must be a folder that can be written: what a supervisor may not forget is kept"
-                  + " in it"
-              : "must be writable: what a supervisor may not forget is kept in it (a read-only"
-                  + " file needs --state-dir)");
+              ? "must be a writable directory: the supervisor saves its state there"
+              : "must be writable: the supervisor saves its state there (for a read-only file,"
+                  + " use --state-dir)");
     }
   }
 
@@ -116,7 +115,7 @@ public final class ConfigFile {
       LOG.atInfo()
           .addKeyValue("link", sources.namedFile())
           .addKeyValue("file", sources.file())
-          .log("configuration file is a link, the file that it leads to will be written");
+          .log("configuration file is a symbolic link; its target will be written");
     }
   }
 
@@ -130,7 +129,7 @@ public final class ConfigFile {
     try {
       return sources.hasFile() ? sources.namedFile().toString() : "";
     } catch (IOException e) {
-      throw new IllegalStateException("the file was read under this name", e);
+      throw new IllegalStateException("the path was valid when the file was read", e);
     }
   }
 
@@ -190,7 +189,8 @@ public final class ConfigFile {
       int length = Files.exists(written) ? sources.files().read(written).length : 0;
       disk.reserve(on ? new Reserve(sources.files(), written, length) : null);
     } catch (IOException e) {
-      LOG.debug("no room is kept for saving: {}", e.toString()); // The next save reports it.
+      LOG.debug(
+          "cannot reserve disk space for saving: {}", e.toString()); // The next save reports it.
     }
   }
 
@@ -199,7 +199,7 @@ public final class ConfigFile {
         name.equals(Directive.USER)
             || Directives.server(name).filter(Directive::isSingleValued).isPresent();
     if (!settable) {
-      throw new IllegalArgumentException("not a server directive of one line: " + name);
+      throw new IllegalArgumentException("not a single-line server directive: " + name);
     }
   }
 
@@ -232,7 +232,7 @@ public final class ConfigFile {
     try {
       return Lines.of(sources.files().read(file));
     } catch (NoSuchFileException e) {
-      LOG.atWarn().addKeyValue("file", file).log("configuration file is gone, making it again");
+      LOG.atWarn().addKeyValue("file", file).log("configuration file was deleted; recreating it");
       return lines;
     } catch (IOException e) {
       throw new StepFailed(Step.READ, file, e);
@@ -247,8 +247,9 @@ public final class ConfigFile {
             : Interpreter.interpret(expansion, Set.of()).brokenLines();
     if (!broken.isEmpty()) {
       LOG.warn(
-          "{} was edited, and the lines {} cannot be read: they become comments, and directives that"
-              + " the edit removed are put back. 'sentinel check-config' tells what is wrong with a line",
+          "{} was edited, and lines {} are invalid: commenting them out and restoring"
+              + " the directives that the edit removed. Run 'sentinel check-config' to"
+              + " validate edits",
           sources.name(),
           broken.stream().sorted().map(index -> index + 1).toList());
     }
@@ -273,7 +274,7 @@ public final class ConfigFile {
       fault =
           lost.isEmpty()
               ? Optional.empty()
-              : Optional.of("not all of it would be read back: " + summary(lost));
+              : Optional.of("these settings would not be read back correctly: " + summary(lost));
     }
     if (fault.isPresent()) {
       throw new StepFailed(Step.CHECK, file, new IOException(fault.get()));

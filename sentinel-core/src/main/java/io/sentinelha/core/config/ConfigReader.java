@@ -66,7 +66,7 @@ final class ConfigReader {
     }
     expansion.statements().forEach(statement -> warnOfSlips(statement, result));
     if (lines.size() == 1 && lines.get(0).indexOf('\r') >= 0) {
-      String rule = "has lines that end in CR alone, so all of it is one line: end them in LF";
+      String rule = "has CR line endings, so it is read as one line: convert them to LF";
       result.warnings.add(Problem.ofFile(sources.name(), rule));
     }
     Checks.checkValues(result);

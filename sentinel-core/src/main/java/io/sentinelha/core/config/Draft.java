@@ -9,7 +9,7 @@ import java.util.Map;
 abstract class Draft {
 
   /** The warning for a line that repeats an earlier one. */
-  static final String SAID = "has no effect: it was said before";
+  static final String SAID = "has no effect: it repeats an earlier line";
 
   /** Applies one line. The arguments exclude the master's name. */
   final void apply(Directive directive, Arguments args) throws BadValue {
@@ -29,7 +29,7 @@ abstract class Draft {
       throw BadValue.harmless(SAID, old);
     }
     if (renamed.containsKey(old)) {
-      throw new BadValue("must rename a command once", old);
+      throw new BadValue("must not rename a command twice", old);
     }
   }
 

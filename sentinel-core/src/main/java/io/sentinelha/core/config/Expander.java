@@ -101,14 +101,14 @@ final class Expander {
 
     private String fault(String line, Optional<List<String>> words) {
       if (line.indexOf('\0') >= 0) {
-        return "holds a NUL byte: this is not a text file";
+        return "contains a NUL byte: this is not a text file";
       }
       if (words.isEmpty()) {
         return "has unbalanced quotes";
       }
       boolean tooLong =
           words.get().stream().anyMatch(word -> word.length() > TextRule.LONGEST_VALUE);
-      return tooLong ? "has a word of more than " + TextRule.LONGEST_VALUE + " bytes" : "";
+      return tooLong ? "has an argument of more than " + TextRule.LONGEST_VALUE + " bytes" : "";
     }
 
     /** Executes {@code include} and {@code dir}, which affect how later lines are read. */
@@ -188,7 +188,7 @@ final class Expander {
       try {
         return directory.resolve(name).normalize();
       } catch (InvalidPathException e) {
-        throw new BadValue("must be a name that this system can open", name);
+        throw new BadValue("must be a valid path", name);
       }
     }
   }

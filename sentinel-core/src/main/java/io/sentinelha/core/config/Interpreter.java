@@ -95,7 +95,7 @@ final class Interpreter {
   /** Checks only the number of arguments, because the values are never used. */
   private static void checkIgnored(String name, Arguments arguments) throws BadValue {
     int most = DataDirectives.mostArguments(name);
-    String form = most == 1 ? "<value>" : "another number of values";
+    String form = most == 1 ? "<value>" : "a different number of values";
     Arguments all = most == 1 ? arguments : arguments.unquoted();
     all.requireCount(DataDirectives.fewestArguments(name), most, form);
   }
@@ -127,7 +127,7 @@ final class Interpreter {
                 .map(nearest -> ": did you mean '" + nearest + "'?")
                 .orElse("")
             : "";
-    return new BadValue("is no directive" + hint);
+    return new BadValue("is not a known directive" + hint);
   }
 
   private static Arguments arguments(Statement statement, int from) {
@@ -172,8 +172,9 @@ final class Interpreter {
   private static BadValue again(PrimaryDraft draft, PrimaryDraft before, @Nullable Origin place) {
     boolean same = draft.address.equals(before.address) && draft.settings.equals(before.settings);
     return same
-        ? BadValue.harmless("has no effect: " + place + " says the same", draft.address.toString())
-        : new BadValue("must stand once, and stands at " + place);
+        ? BadValue.harmless(
+            "has no effect: " + place + " already sets the same value", draft.address.toString())
+        : new BadValue("is a duplicate, first defined at " + place);
   }
 
   private void passOver(Statement statement, String name) {
@@ -181,8 +182,8 @@ final class Interpreter {
         statement.origin(),
         Directive.MONITOR,
         Optional.of(name),
-        "is passed over: the master was removed at run time; delete this line, or delete the name"
-            + " under \"removed\" in the state file to watch it again");
+        "is ignored: the master was removed at run time; delete this line, or delete the name"
+            + " under \"removed\" in the state file to monitor it again");
   }
 
   /**
@@ -204,8 +205,8 @@ final class Interpreter {
           statement.origin(),
           Directive.MONITOR,
           Optional.of(name),
-          "should have a name without blanks: Redis before 8.6 writes it unquoted and then"
-              + " cannot start, and events with it are ambiguous");
+          "should have a name without spaces: Redis before 8.6 writes it unquoted and"
+              + " then cannot start, and its events are ambiguous");
     }
   }
 
@@ -245,7 +246,7 @@ final class Interpreter {
       if (statement.isExternal()) {
         result.undefined.add(name);
       }
-      throw new BadValue("is about a master that no 'sentinel monitor' line names");
+      throw new BadValue("refers to a master that has no 'sentinel monitor' line");
     }
   }
 
@@ -261,7 +262,7 @@ final class Interpreter {
           before,
           directive.name(),
           Optional.empty(),
-          "has no effect: " + statement.origin() + " says it again");
+          "has no effect: " + statement.origin() + " overrides it");
     }
   }
 }

@@ -74,7 +74,7 @@ record LooseNumber(BigInteger value, BigInteger firstDigits) {
   String rule() {
     return "should be written as "
         + value
-        + ", which it is taken for"
+        + ", which is how it is interpreted"
         + (value.equals(firstDigits) ? "" : "; Redis Sentinel reads " + firstDigits);
   }
 }

@@ -80,8 +80,7 @@ final class Overlay {
     defining.ifPresent(replacement -> define(name, replacement.value().get(0)));
     PrimaryDraft draft = result.state.primaries.get(name);
     if (draft == null) {
-      result.warn(
-          origin, "", Optional.of(name), "is ignored: no line watches this master any more");
+      result.warn(origin, "", Optional.of(name), "is ignored: this master is no longer monitored");
       return;
     }
     values.keySet().stream()
@@ -187,7 +186,7 @@ final class Overlay {
   }
 
   private void unknown(String name) {
-    String rule = "is no directive: another release wrote it";
+    String rule = "is not a known directive: a different release wrote this file";
     problems.add(new Problem(origin, name, Optional.empty(), rule, Optional.empty()));
   }
 

@@ -196,7 +196,7 @@ final class PrimaryDraft extends Draft {
       throw BadValue.harmless(SAID, peer.runId());
     }
     if (before != null) {
-      throw new BadValue("must name a peer once", peer.runId());
+      throw new BadValue("must not list a peer id with two addresses", peer.runId());
     }
   }
 
@@ -210,7 +210,8 @@ final class PrimaryDraft extends Draft {
     String text = String.join(" ", args.values());
     Removal removal =
         Removal.parse(args.values())
-            .orElseThrow(() -> new BadValue("must be as the supervisor wrote it", text));
+            .orElseThrow(
+                () -> new BadValue("is malformed: restore or delete this generated line", text));
     if (removals.stream().anyMatch(r -> r.isAbout(removal.kind(), removal.subject()))) {
       throw BadValue.harmless(SAID, removal.subject());
     }

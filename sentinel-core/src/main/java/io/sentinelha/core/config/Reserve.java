@@ -52,7 +52,7 @@ final class Reserve {
         files.write(next, new byte[size]);
         kept.add(next);
       } catch (IOException e) {
-        LOG.debug("no room is kept for saving {}: {}", file, e.toString());
+        LOG.debug("cannot reserve disk space for saving {}: {}", file, e.toString());
         if (next != null) {
           delete(next);
         }
@@ -85,7 +85,7 @@ final class Reserve {
     try {
       files.delete(room);
     } catch (IOException e) {
-      LOG.debug("{} stays until the next start: {}", room, e.toString());
+      LOG.debug("{} cannot be deleted until the next start: {}", room, e.toString());
     }
   }
 }

@@ -111,7 +111,7 @@ final class ServerDraft extends Draft {
         setOther(directive, args);
       }
     } catch (InvalidPathException e) {
-      throw new BadValue("must be a path that this system can open; is its locale UTF-8?");
+      throw new BadValue("must be a valid path; check that the process runs with a UTF-8 locale");
     }
   }
 
@@ -199,7 +199,8 @@ final class ServerDraft extends Draft {
     try {
       login = aclReader().read(name, rules);
     } catch (IllegalArgumentException e) {
-      throw new BadValue("must have rules of Redis for the user '" + name + "': " + e.getMessage());
+      throw new BadValue(
+          "must have valid ACL rules for the user '" + name + "': " + e.getMessage());
     }
     users.put(name, rules);
     letsSomebodyIn |= login.isEnabled() && (login.needsNoPassword() || !login.hashes().isEmpty());
@@ -232,7 +233,7 @@ final class ServerDraft extends Draft {
     requireNotRenamed(renamedCommands, old, renamed);
     if (!renamed.isEmpty()
         && renamedCommands.values().stream().anyMatch(renamed::equalsIgnoreCase)) {
-      throw new BadValue("must give two commands two names", renamed);
+      throw new BadValue("must not give two commands the same name", renamed);
     }
     renamedCommands.put(old, renamed);
   }
@@ -267,7 +268,7 @@ final class ServerDraft extends Draft {
       }
     }
     if (flags.contains(ShutdownFlag.SAVE) && flags.contains(ShutdownFlag.NOSAVE)) {
-      throw new BadValue("must not say both save and nosave", "save nosave");
+      throw new BadValue("must not contain both save and nosave", "save nosave");
     }
     return flags;
   }

@@ -56,7 +56,7 @@ final class SideFileFormat {
       json.useDefaultPrettyPrinter().setHighestNonEscapedChar(Character.MIN_SURROGATE - 1);
       MAPPER.writeTree(json, root);
     } catch (IOException e) {
-      throw new IllegalStateException("a tree of texts is always JSON", e);
+      throw new IllegalStateException("cannot serialize the state file", e);
     }
     return (text + "\n").getBytes(StandardCharsets.UTF_8);
   }
@@ -143,7 +143,7 @@ final class SideFileFormat {
       require(node.isArray() || node.isMissingNode(), "\"" + where + "\" is not a list");
       List<String> texts = new ArrayList<>();
       for (JsonNode text : node) {
-        require(text.isTextual(), "\"" + where + "\" holds something that is no text");
+        require(text.isTextual(), "\"" + where + "\" contains a value that is not a string");
         texts.add(text.asText());
       }
       return texts;

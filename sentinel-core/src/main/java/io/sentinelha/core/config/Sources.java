@@ -35,8 +35,7 @@ final class Sources {
     if (source.file().isEmpty() && source.stateDirectory().isEmpty()) {
       throw ConfigException.ofFile(
           Origin.COMMAND_LINE.file(),
-          "must begin with a configuration file: what a supervisor may not forget is kept"
-              + " in it");
+          "must begin with a configuration file: the supervisor saves its state there");
     }
     CommandLine commandLine = CommandLine.of(source.arguments());
     List<Appendix> appendices = new ArrayList<>();
@@ -86,7 +85,7 @@ final class Sources {
     try {
       return source.workingDirectory().resolve(name());
     } catch (InvalidPathException e) {
-      throw new IOException("no name that this system can open", e);
+      throw new IOException("invalid path", e);
     }
   }
 

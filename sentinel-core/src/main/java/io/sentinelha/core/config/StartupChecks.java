@@ -76,7 +76,8 @@ final class StartupChecks {
         files.server();
       } else if (server.metricsTls) {
         directive = "metrics-tls";
-        throw new IllegalArgumentException("it uses the certificates of tls-port: set that, too");
+        throw new IllegalArgumentException(
+            "it uses the certificates of tls-port, so set tls-port too");
       }
       if (server.tlsLinks) {
         directive = "tls-replication";
@@ -86,7 +87,7 @@ final class StartupChecks {
       }
       return Optional.empty();
     } catch (IllegalArgumentException | IOException e) {
-      return Optional.of(result.problem(directive, "cannot be had: " + e.getMessage()));
+      return Optional.of(result.problem(directive, "cannot be enabled: " + e.getMessage()));
     }
   }
 }

@@ -100,7 +100,7 @@ final class StateDraft extends Draft {
 
   private static String id(String id) throws BadValue {
     if (!TextRule.isId(id)) {
-      throw new BadValue("must be characters without blanks, commas and controls", id);
+      throw new BadValue("must not be empty or contain spaces, commas or control characters", id);
     }
     if (Words.toBytes(id).length() != ID_LENGTH) {
       throw new BadValue("must have " + ID_LENGTH + " characters", id);

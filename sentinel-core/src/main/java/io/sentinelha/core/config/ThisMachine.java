@@ -8,11 +8,11 @@ import java.util.Set;
  */
 final class ThisMachine {
 
-  static final String NO_SUCH_FOLDER = "must name a folder that exists";
-  static final String NOT_IN_A_FOLDER = "must be in a folder that exists";
-  static final String NOT_A_PROGRAM = "must be a program that can be run";
+  static final String NO_SUCH_FOLDER = "must name an existing directory";
+  static final String NOT_IN_A_FOLDER = "must be in an existing directory";
+  static final String NOT_A_PROGRAM = "must be an executable file";
 
-  static final String NOT_READABLE = "must name a file that can be read";
+  static final String NOT_READABLE = "must name a readable file";
 
   private static final Set<String> RULES =
       Set.of(NO_SUCH_FOLDER, NOT_IN_A_FOLDER, NOT_A_PROGRAM, NOT_READABLE);

@@ -89,10 +89,9 @@ class ClusterEnvironmentTest {
 
     assertThat(home.problems(""))
         .containsExactly(
-            "SENTINEL_CLUSTER_SECRET: says something else than SENTINEL_CLUSTER__SECRET: unset one"
+            "SENTINEL_CLUSTER_SECRET: conflicts with SENTINEL_CLUSTER__SECRET: unset one"
                 + " of the two",
-            "SENTINEL_NODE_NAME: says something else than SENTINEL_NODE__NAME: unset one of the"
-                + " two");
+            "SENTINEL_NODE_NAME: conflicts with SENTINEL_NODE__NAME: unset one of the" + " two");
   }
 
   @Test
@@ -123,11 +122,16 @@ class ClusterEnvironmentTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "SENTINEL_CLUSTER__RETRY; soon; cluster.retry must be a time such as 500ms, 5s, 1m30s or 24h: got soon",
-        "SENTINEL_CLUSTER__ETCD__NODE_TTL; 5; cluster.etcd.node_ttl must be a time such as 500ms, 5s, 1m30s or 24h: got 5",
-        "SENTINEL_CLUSTER__RETRIES; 5; cluster.retries is no directive: did you mean 'cluster.retry'?",
-        "SENTINEL_NODE__NAME; a@h; node.name is no name of a node: the part after '@' must be an IP address or a full host name with a dot: 'h'",
-        "SENTINEL_CLUSTER__NAME; caf\ufffd; has characters that this process cannot read: start it with LC_ALL=C.UTF-8, or use plain ones",
+        "SENTINEL_CLUSTER__RETRY; soon; cluster.retry must be a time such as 500ms,"
+            + " 5s, 1m30s or 24h: got soon",
+        "SENTINEL_CLUSTER__ETCD__NODE_TTL; 5; cluster.etcd.node_ttl must be a time"
+            + " such as 500ms, 5s, 1m30s or 24h: got 5",
+        "SENTINEL_CLUSTER__RETRIES; 5; cluster.retries is not a known directive: did"
+            + " you mean 'cluster.retry'?",
+        "SENTINEL_NODE__NAME; a@h; node.name is not a valid node name: the part after"
+            + " '@' must be an IP address or a full host name with a dot: 'h'",
+        "SENTINEL_CLUSTER__NAME; caf\ufffd; contains characters that this process"
+            + " cannot decode: start it with LC_ALL=C.UTF-8, or use ASCII",
       })
   void aMistakeIsNamedWithItsVariable(String variable, String value, String rule) {
     assertThat(home.withEnvironment(Map.of(variable, value)).problems(MEMBER))
@@ -144,8 +148,8 @@ class ClusterEnvironmentTest {
 
     assertThat(home.warnings(""))
         .containsExactly(
-            "SENTINEL_CLUSTER_DISCOVERY: is not read: a dot is two underscores,"
-                + " SENTINEL_CLUSTER__DISCOVERY");
+            "SENTINEL_CLUSTER_DISCOVERY: is ignored: write each dot as two underscores, as"
+                + " in SENTINEL_CLUSTER__DISCOVERY");
     assertThat(home.read().server().cluster()).isEmpty();
   }
 

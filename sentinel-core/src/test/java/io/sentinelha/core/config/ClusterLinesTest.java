@@ -52,7 +52,7 @@ class ClusterLinesTest {
     assertThat(home.readText("node.name " + name).server().cluster()).isEmpty();
     assertThat(home.warnings("node.name " + name))
         .containsExactly(
-            "sentinel.conf:1: node.name has no effect: no 'cluster.' directive asks for a cluster");
+            "sentinel.conf:1: node.name has no effect without a 'cluster.*' directive");
   }
 
   @Test
@@ -392,7 +392,8 @@ class ClusterLinesTest {
   void aBadValueIsRefusedInTheSameWordsAtRunTime() {
     assertThat(LiveSettings.objection("cluster.autoclean", "soon"))
         .contains(
-            "cluster.autoclean must be on, off or a time such as 500ms, 5s, 1m30s or 24h: got soon");
+            "cluster.autoclean must be on, off or a time such as 500ms, 5s, 1m30s or 24h:"
+                + " got soon");
     assertThat(LiveSettings.objection("cluster.name", "other"))
         .contains("cluster.name cannot change at run time: change the file and restart");
   }

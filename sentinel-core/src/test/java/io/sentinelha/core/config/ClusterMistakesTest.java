@@ -37,8 +37,8 @@ class ClusterMistakesTest {
             "sentinel.conf:2: cluster.secret must be given in a cluster: add 'cluster.secret"
                 + " <word>', or set SENTINEL_CLUSTER__SECRET",
             "sentinel.conf:2: cluster.bootstrap-expect must be given with cluster.discovery dns"
-                + " (more than half of all members that there will be, so that no two parts of"
-                + " them found a cluster each): add 'cluster.bootstrap-expect <n>', or set"
+                + " (a majority of all planned members, so that two separate clusters cannot"
+                + " form): add 'cluster.bootstrap-expect <n>', or set"
                 + " SENTINEL_CLUSTER__BOOTSTRAP_EXPECT",
             "sentinel.conf:2: cluster.dns.name must be given with cluster.discovery dns: add"
                 + " 'cluster.dns.name <host name>', or set SENTINEL_CLUSTER__DNS__NAME",
@@ -68,34 +68,44 @@ class ClusterMistakesTest {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "cluster.discovery zookeeper ; must be one of manual, static, mcast, dns, etcd, k8s: got zookeeper",
-        "cluster.discovery “static” ; must be one of manual, static, mcast, dns, etcd, k8s: got “static”",
-        "cluster.discovery = static ; takes <manual|static|mcast|dns|etcd|k8s>: got 2 arguments (no '=' belongs there)",
-        "cluster.discovery static # ours ; takes <manual|static|mcast|dns|etcd|k8s>: got 3 arguments (a comment needs a line of its own)",
+        "cluster.discovery zookeeper ; must be one of manual, static, mcast, dns,"
+            + " etcd, k8s: got zookeeper",
+        "cluster.discovery “static” ; must be one of manual, static, mcast, dns, etcd,"
+            + " k8s: got “static”",
+        "cluster.discovery = static ; takes <manual|static|mcast|dns|etcd|k8s>: got 2"
+            + " arguments (remove the '=')",
+        "cluster.discovery static # ours ; takes <manual|static|mcast|dns|etcd|k8s>:"
+            + " got 3 arguments (a comment needs a line of its own)",
         "cluster.name a/b ; must be made of letters, digits, '.', '_' and '-': got a/b",
         "cluster.name '' ; must not be empty",
         "cluster.retry 5 ; must be a time such as 500ms, 5s, 1m30s or 24h: got 5",
         "cluster.retry -5s ; must be a time such as 500ms, 5s, 1m30s or 24h: got -5s",
         "cluster.retry 9999d ; must be a time such as 500ms, 5s, 1m30s or 24h: got 9999d",
         "cluster.retry 0s ; must be at least 100ms: got 0s",
-        "cluster.autoheal maybe ; must be on, off or a time such as 500ms, 5s, 1m30s or 24h: got maybe",
+        "cluster.autoheal maybe ; must be on, off or a time such as 500ms, 5s, 1m30s"
+            + " or 24h: got maybe",
         "cluster.autoclean 5 ; must be on, off or a time such as 500ms, 5s, 1m30s or 24h: got 5",
         "cluster.min-voters 0 ; must be a whole number from 1 to 1000: got 0",
         "cluster.bootstrap-expect three ; must be a whole number from 1 to 1000: got three",
         "cluster.base-port 70000 ; must be a whole number from 1 to 65535: got 70000",
         "cluster.port-mode epmd ; must be one of computed, mapper: got epmd",
-        "cluster.static.seeds a@h.x,b ; is no name of a node: it has no '@': expected Name@Host, got 'b'",
-        "cluster.mcast.addr 10.0.0.1 ; must be a multicast address: 224.0.0.0 to 239.255.255.255: got 10.0.0.1",
+        "cluster.static.seeds a@h.x,b ; is not a valid node name: it has no '@':"
+            + " expected Name@Host, got 'b'",
+        "cluster.mcast.addr 10.0.0.1 ; must be a multicast address: 224.0.0.0 to"
+            + " 239.255.255.255: got 10.0.0.1",
         "cluster.mcast.iface eth0 ; must be a literal IPv4 or IPv6 address: got eth0",
         "cluster.mcast.ports '' ; must not be empty",
         "cluster.mcast.ttl 256 ; must be a whole number from 0 to 255: got 256",
         "cluster.mcast.loop maybe ; must be on or off: got maybe",
         "cluster.mcast.sndbuf big ; must be a size such as 16KB: got big",
-        "cluster.dns.name a b ; takes <host name>: got 2 arguments (a value with blanks needs quotes)",
+        "cluster.dns.name a b ; takes <host name>: got 2 arguments (a value with"
+            + " spaces needs quotes)",
         "cluster.dns.name 10.0.0.1 ; must be a host name: got 10.0.0.1",
-        "cluster.dns.app sup@x ; must be the part of names before '@': letters, digits, '_' and '-': got sup@x",
-        "cluster.etcd.server 10.0.0.1:2379 ; must begin with https:// or http:// and a host: got 10.0.0.1:2379",
-        "cluster.etcd.server http://root:hunter2@h.x ; must be addresses without a login in them",
+        "cluster.dns.app sup@x ; must be the part of names before '@': letters,"
+            + " digits, '_' and '-': got sup@x",
+        "cluster.etcd.server 10.0.0.1:2379 ; must begin with https:// or http:// and a"
+            + " host: got 10.0.0.1:2379",
+        "cluster.etcd.server http://root:hunter2@h.x ; must not contain credentials",
         "cluster.etcd.server '' ; must not be empty",
         "cluster.etcd.node_ttl 10ms ; must be at least 1000ms: got 10ms",
       })
@@ -133,8 +143,8 @@ class ClusterMistakesTest {
     assertThat(home.problems(line + "cluster.secret correct-horse-battery"))
         .containsExactly(
             "sentinel.conf:1: node.name leads to a port above 65535: the number at the end of the"
-                + " name is added to cluster.base-port (4370); choose a smaller one, or say the"
-                + " port: Name@Host:Port: got "
+                + " name is added to cluster.base-port (4370); choose a smaller number, or"
+                + " specify the port: Name@Host:Port: got "
                 + name
                 + "@10.0.0.1");
   }
@@ -144,12 +154,14 @@ class ClusterMistakesTest {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "cluster.discovry static ; cluster.discovry is no directive: did you mean 'cluster.discovery'?",
-        "clustr.name x ; clustr.name is no directive: did you mean 'cluster.name'?",
-        "cluster-discovery static ; cluster-discovery is no directive: did you mean 'cluster.discovery'?",
-        "cluster.proto_dist inet_tls ; cluster.proto_dist is no directive",
-        "cluster.secret=hunter2 ; cluster.secret has '=' behind it where a blank belongs",
-        "requirepass=hunter2 ; requirepass has '=' behind it where a blank belongs",
+        "cluster.discovry static ; cluster.discovry is not a known directive: did you"
+            + " mean 'cluster.discovery'?",
+        "clustr.name x ; clustr.name is not a known directive: did you mean 'cluster.name'?",
+        "cluster-discovery static ; cluster-discovery is not a known directive: did"
+            + " you mean 'cluster.discovery'?",
+        "cluster.proto_dist inet_tls ; cluster.proto_dist is not a known directive",
+        "cluster.secret=hunter2 ; cluster.secret is followed by '=' instead of a space",
+        "requirepass=hunter2 ; requirepass is followed by '=' instead of a space",
       })
   void anUnknownDirectiveIsNamedWithTheOneThatWasMeant(String line, String expected) {
     assertThat(home.problems(MEMBER + line)).containsExactly("sentinel.conf:3: " + expected);
@@ -160,10 +172,14 @@ class ClusterMistakesTest {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "a; sup1@h.x; must have its IPv4 address behind the '@': others call it so by 'cluster.dns.type a': got sup1@h.x",
-        "aaaa; sup1@10.0.0.1; must have its IPv6 address behind the '@': others call it so by 'cluster.dns.type aaaa': got sup1@10.0.0.1",
-        "srv; sup1@10.0.0.1; must have the host name of its SRV record behind the '@': others call it so by 'cluster.dns.type srv': got sup1@10.0.0.1",
-        "a; sup2@10.0.0.1; must begin with 'sup1@': others call it so by cluster.dns.app: got sup2@10.0.0.1",
+        "a; sup1@h.x; must have its IPv4 address after the '@': peers derive its name"
+            + " from 'cluster.dns.type a': got sup1@h.x",
+        "aaaa; sup1@10.0.0.1; must have its IPv6 address after the '@': peers derive"
+            + " its name from 'cluster.dns.type aaaa': got sup1@10.0.0.1",
+        "srv; sup1@10.0.0.1; must have the host name of its SRV record after the '@':"
+            + " peers derive its name from 'cluster.dns.type srv': got sup1@10.0.0.1",
+        "a; sup2@10.0.0.1; must begin with 'sup1@': peers derive its name from"
+            + " cluster.dns.app: got sup2@10.0.0.1",
       })
   void dn7ANameThatDnsDoesNotLeadToIsRefused(String type, String name, String rule) {
     String lines =
@@ -186,10 +202,16 @@ class ClusterMistakesTest {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "ip; x.local; sup@a.b; :1: node.name must have the pod's address behind the '@': others call it so by 'cluster.k8s.address_type ip': got sup@a.b",
-        "dns; ``; sup@a.b; :8: cluster.k8s.address_type needs cluster.k8s.suffix too, usually pod.cluster.local, to make full names",
-        "dns; x.local; sup@a.b; :1: node.name must have a host name that ends in .default.x.local behind the '@': others call it so by 'cluster.k8s.address_type dns': got sup@a.b",
-        "hostname; x.local; sup@p.default.x.local; :1: node.name must have a host name that ends in .sups.default.x.local behind the '@': others call it so by 'cluster.k8s.address_type hostname': got sup@p.default.x.local",
+        "ip; x.local; sup@a.b; :1: node.name must have the pod's address after the"
+            + " '@': peers derive its name from 'cluster.k8s.address_type ip': got sup@a.b",
+        "dns; ``; sup@a.b; :8: cluster.k8s.address_type needs cluster.k8s.suffix too,"
+            + " usually pod.cluster.local, to make full names",
+        "dns; x.local; sup@a.b; :1: node.name must have a host name that ends in"
+            + " .default.x.local after the '@': peers derive its name from"
+            + " 'cluster.k8s.address_type dns': got sup@a.b",
+        "hostname; x.local; sup@p.default.x.local; :1: node.name must have a host name"
+            + " that ends in .sups.default.x.local after the '@': peers derive its name from"
+            + " 'cluster.k8s.address_type hostname': got sup@p.default.x.local",
       })
   void k1ANameThatKubernetesDoesNotGiveIsRefused(
       String type, String suffix, String name, String expected) {
@@ -223,8 +245,8 @@ class ClusterMistakesTest {
 
     assertThat(home.problems(MEMBER + lines))
         .containsExactly(
-            "sentinel.conf:5: cluster.k8s.apiserver must begin with https://, or everybody on the"
-                + " way can read the token; 'cluster.k8s.insecure on' allows it: got"
+            "sentinel.conf:5: cluster.k8s.apiserver must begin with https://, or the token"
+                + " is sent in clear text; 'cluster.k8s.insecure on' allows it: got"
                 + " http://10.0.0.9");
     assertThat(home.warnings(MEMBER + lines + "cluster.k8s.insecure on")).isEmpty();
   }
@@ -243,7 +265,7 @@ class ClusterMistakesTest {
 
     assertThat(home.problems(MEMBER + lines))
         .containsExactly(
-            "sentinel.conf:6: cluster.etcd.ssl.cacertfile must name a file that can be read: got"
+            "sentinel.conf:6: cluster.etcd.ssl.cacertfile must name a readable file: got"
                 + " no.pem",
             "sentinel.conf:7: cluster.etcd.ssl.certfile needs cluster.etcd.ssl.keyfile too");
   }
@@ -264,10 +286,13 @@ class ClusterMistakesTest {
       delimiter = ';',
       quoteCharacter = '`',
       value = {
-        "cluster.static.seeds a@h.x ; cluster.static.seeds has no effect: cluster.discovery is manual",
-        "cluster.etcd.ssl.keyfile k ; cluster.etcd.ssl.keyfile has no effect: cluster.discovery is manual",
+        "cluster.static.seeds a@h.x ; cluster.static.seeds has no effect:"
+            + " cluster.discovery is manual",
+        "cluster.etcd.ssl.keyfile k ; cluster.etcd.ssl.keyfile has no effect:"
+            + " cluster.discovery is manual",
         "cluster.listen-min 5 ; cluster.listen-min has no effect: cluster.port-mode is computed",
-        "cluster.discovery static ; cluster.discovery static finds nobody: name the members in cluster.static.seeds",
+        "cluster.discovery static ; cluster.discovery static has no seeds: list the"
+            + " members in cluster.static.seeds",
       })
   void whatDoesNothingIsWarnedOf(String line, String expected) throws ConfigException {
     assertThat(home.warnings(MEMBER + line)).containsExactly("sentinel.conf:3: " + expected);
@@ -279,7 +304,8 @@ class ClusterMistakesTest {
 
     assertThat(home.warnings(lines + "sup1@10.0.0.2,sup2@10.0.0.2"))
         .containsExactly(
-            "sentinel.conf:1: node.name is not among cluster.static.seeds: is it spelled as there?:"
+            "sentinel.conf:1: node.name is not among cluster.static.seeds: check that both"
+                + " use the same spelling:"
                 + " got sup1@10.0.0.1");
     assertThat(home.warnings(lines + "sup1@10.0.0.1:4371,sup2@10.0.0.2")).isEmpty();
   }
@@ -296,10 +322,11 @@ class ClusterMistakesTest {
                     cluster.min-voters 1
                     """))
         .containsExactly(
-            "sentinel.conf:5: cluster.bootstrap-expect should be at least 3: otherwise two parts of"
-                + " a new cluster can found one each: got 2",
-            "sentinel.conf:6: cluster.min-voters should be at least 2: otherwise a supervisor that"
-                + " has found nobody yet fails masters over alone: got 1");
+            "sentinel.conf:5: cluster.bootstrap-expect should be at least 3: otherwise two"
+                + " separate clusters can form: got 2",
+            "sentinel.conf:6: cluster.min-voters should be at least 2: otherwise a"
+                + " supervisor that has not found its peers yet can fail over a master alone:"
+                + " got 1");
   }
 
   @Test
@@ -343,7 +370,7 @@ class ClusterMistakesTest {
     Files.setPosixFilePermissions(
         home.path(Home.MAIN), PosixFilePermissions.fromString("rw-r--r--"));
 
-    assertThat(home.read().warnings().toString()).contains("can be read by everybody: chmod 600");
+    assertThat(home.read().warnings().toString()).contains("is world-readable: run chmod 600");
   }
 
   @Test
@@ -352,6 +379,6 @@ class ClusterMistakesTest {
 
     assertThat(home.warnings(MEMBER + lines + "cluster.static.seeds sup1@10.0.0.1"))
         .containsExactly(
-            "sentinel.conf:4: cluster.static.seeds has no effect: sentinel.conf:5 says it again");
+            "sentinel.conf:4: cluster.static.seeds has no effect: sentinel.conf:5 overrides it");
   }
 }

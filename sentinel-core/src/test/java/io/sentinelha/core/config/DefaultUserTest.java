@@ -75,7 +75,7 @@ class DefaultUserTest {
     assertThat(home.warnings(both))
         .singleElement()
         .asString()
-        .startsWith("sentinel.conf:1: requirepass is not what clients must give");
+        .startsWith("sentinel.conf:1: requirepass is overridden by the 'user default' line");
     assertThat(home.warnings("requirepass foo\nuser default on >foo &* +@all")).isEmpty();
     assertThat(home.warnings("requirepass foo\nuser default on >bar &* +@all")).hasSize(1);
   }
@@ -93,15 +93,16 @@ class DefaultUserTest {
       })
   void rulesAreThoseOfRedis(String rules, String problem) {
     assertThat(home.problems("user " + rules))
-        .containsExactly("sentinel.conf:1: user must have rules of Redis for the user '" + problem);
+        .containsExactly(
+            "sentinel.conf:1: user must have valid ACL rules for the user '" + problem);
   }
 
   @Test
   void whoLocksEverybodyOutIsWarned() throws ConfigException {
     assertThat(home.warnings("user default off"))
         .containsExactly(
-            "sentinel.conf:1: user leaves nobody who could log in: give one of them on and a"
-                + " password or nopass");
+            "sentinel.conf:1: user lines leave no user who can log in: give one user 'on'"
+                + " and a password or 'nopass'");
     assertThat(home.warnings("user default off\nuser alice on >x +@all")).isEmpty();
     assertThat(home.warnings("user alice off")).isEmpty();
   }

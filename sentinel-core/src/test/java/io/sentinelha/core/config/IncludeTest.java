@@ -75,7 +75,7 @@ class IncludeTest {
   void missingFileIsNamed() {
     assertThat(home.problems("\ninclude nope.conf\n"))
         .containsExactly(
-            "sentinel.conf:2: include cannot be read (no such file or folder): got nope.conf");
+            "sentinel.conf:2: include cannot be read (no such file or directory): got nope.conf");
   }
 
   @Test
@@ -116,15 +116,15 @@ class IncludeTest {
   @Test
   void missingMainFileIsNamed() {
     assertThat(catchProblems(home.source()))
-        .containsExactly("sentinel.conf: cannot be read (no such file or folder)");
+        .containsExactly("sentinel.conf: cannot be read (no such file or directory)");
   }
 
   @Test
   void fileIsNeededToRememberAnything() {
     assertThat(catchProblems(ConfigSource.fromArguments(List.of("--port", "1"))))
         .containsExactly(
-            "command line: must begin with a configuration file: what a supervisor may not forget"
-                + " is kept in it");
+            "command line: must begin with a configuration file: the supervisor saves its"
+                + " state there");
   }
 
   private static List<String> catchProblems(ConfigSource source) {

@@ -58,8 +58,8 @@ class LooseNumbersTest {
   void theWarningSaysWhereRedisSentinelDiffers() throws ConfigException {
     assertThat(home.warnings(DOWN_AFTER + "30s"))
         .containsExactly(
-            "sentinel.conf:2: down-after-milliseconds for 'orders' should be written as 30000,"
-                + " which it is taken for; Redis Sentinel reads 30: got 30s");
+            "sentinel.conf:2: down-after-milliseconds for 'orders' should be written as"
+                + " 30000, which is how it is interpreted; Redis Sentinel reads 30: got 30s");
   }
 
   @Test

@@ -53,7 +53,7 @@ class NamesAndValuesTest {
         .asString()
         .contains(" must have as new name a name of at most 1024 bytes");
     assertThat(home.problems("requirepass " + "x".repeat(65_537)))
-        .containsExactly("sentinel.conf:1: has a word of more than 65536 bytes");
+        .containsExactly("sentinel.conf:1: has an argument of more than 65536 bytes");
   }
 
   @Test
@@ -70,14 +70,15 @@ class NamesAndValuesTest {
         .satisfies(all -> assertThat(all.get(1)).startsWith("sentinel.conf:2: known-replica for"))
         .last()
         .isEqualTo(
-            "sentinel.conf:3: down-after-milliseconds for 'orders' must be a whole number: got soon");
+            "sentinel.conf:3: down-after-milliseconds for 'orders' must be a whole number:"
+                + " got soon");
   }
 
   @Test
   void aHundredProblemsAreToldAndTheOthersCounted() {
     assertThat(home.problems("prot 1\n".repeat(100_000)))
         .hasSize(101)
-        .contains("sentinel.conf:100: prot is no directive: did you mean 'port'?")
+        .contains("sentinel.conf:100: prot is not a known directive: did you mean 'port'?")
         .last()
         .isEqualTo("sentinel.conf: and 99900 more errors");
   }

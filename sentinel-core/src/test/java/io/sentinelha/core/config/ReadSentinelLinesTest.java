@@ -184,8 +184,8 @@ class ReadSentinelLinesTest {
     assertThat(home.primary(content).peers()).isEmpty();
     assertThat(home.warnings(content))
         .containsExactly(
-            "sentinel.conf:3: known-sentinel for 'orders' is ignored where it names this supervisor"
-                + " itself");
+            "sentinel.conf:3: known-sentinel for 'orders' is ignored because it names this"
+                + " supervisor itself");
   }
 
   @Test
@@ -220,8 +220,8 @@ class ReadSentinelLinesTest {
     assertThat(home.primary(content).settings().downAfterMillis()).isEqualTo(7);
     assertThat(home.warnings(content))
         .containsExactlyInAnyOrder(
-            "sentinel.conf:2: down-after-milliseconds has no effect: sentinel.conf:3 says it again",
-            "sentinel.conf:4: port has no effect: sentinel.conf:5 says it again");
+            "sentinel.conf:2: down-after-milliseconds has no effect: sentinel.conf:3 overrides it",
+            "sentinel.conf:4: port has no effect: sentinel.conf:5 overrides it");
   }
 
   @Test
@@ -251,7 +251,7 @@ class ReadSentinelLinesTest {
 
     assertThat(home.primary(content).name()).isEqualTo("a b");
     assertThat(home.warnings(content).get(0))
-        .startsWith("sentinel.conf:1: monitor for 'a b' should have a name without blanks");
+        .startsWith("sentinel.conf:1: monitor for 'a b' should have a name without spaces");
   }
 
   @Test
@@ -269,7 +269,8 @@ class ReadSentinelLinesTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "monitor orders 127.0.0.1 1 | monitor for 'orders' takes <name> <ip> <port> <quorum>: got 3 arguments",
+        "monitor orders 127.0.0.1 1 | monitor for 'orders' takes <name> <ip> <port>"
+            + " <quorum>: got 3 arguments",
         "monitor | monitor takes <name> <ip> <port> <quorum>: got 0 arguments",
         "monitor x 127.1 1 1 | monitor for 'x' must have as address an IPv4 or IPv6 address or a"
             + " host name: got 127.1",
@@ -291,9 +292,10 @@ class ReadSentinelLinesTest {
             + " number: got 5x",
         "down-after-milliseconds orders 99999999999999999999 | down-after-milliseconds for"
             + " 'orders' must be <= 2147483647: got 99999999999999999999",
-        "down-after-milliseconds orders | down-after-milliseconds takes <name> <ms>: got 1 argument",
-        "auth-pass orders a b | auth-pass takes <name> <password>: got 3 arguments (a value with"
-            + " blanks needs quotes)",
+        "down-after-milliseconds orders | down-after-milliseconds takes <name> <ms>:"
+            + " got 1 argument",
+        "auth-pass orders a b | auth-pass takes <name> <password>: got 3 arguments (a"
+            + " value with spaces needs quotes)",
         "failover-timeout orders 0 | failover-timeout for 'orders' must be > 0: got 0",
         "parallel-syncs orders -1 | parallel-syncs for 'orders' must be >= 0: got -1",
         "master-reboot-down-after-period orders -1 | master-reboot-down-after-period for 'orders'"
@@ -302,16 +304,17 @@ class ReadSentinelLinesTest {
             + " connection-refused-down-after-milliseconds for 'orders' must be >= 0: got -1",
         "min-replicas-to-write orders -1 | min-replicas-to-write for 'orders' must be >= 0: got -1",
         "min-replicas-max-lag orders 0 | min-replicas-max-lag for 'orders' must be > 0: got 0",
-        "down-after-milliseconds nobody 5 | down-after-milliseconds for 'nobody' is about a master"
-            + " that no 'sentinel monitor' line names",
+        "down-after-milliseconds nobody 5 | down-after-milliseconds for 'nobody'"
+            + " refers to a master that has no 'sentinel monitor' line",
         "config-epoch orders x | config-epoch for 'orders' must be a whole number: got x",
         "known-replica orders 10.0.0.1 70000 | known-replica for 'orders' must have port <= 65535:"
             + " got 70000",
         "rename-command orders CONFIG '' | rename-command for 'orders' must have two names that are"
             + " not empty",
         "myid abc | myid must have 40 characters: got abc",
-        "myid 'aaaaaaaaaa aaaaaaaaa aaaaaaaaa aaaaaaaaa' | myid must be characters without blanks,"
-            + " commas and controls: got aaaaaaaaaa aaaaaaaaa aaaaaaaaa aaaaaaaaa",
+        "myid 'aaaaaaaaaa aaaaaaaaa aaaaaaaaa aaaaaaaaa' | myid must not be empty or"
+            + " contain spaces, commas or control characters: got aaaaaaaaaa aaaaaaaaa"
+            + " aaaaaaaaa aaaaaaaaa",
         "current-epoch -1x | current-epoch must be a whole number: got -1x",
         "announce-ip host/example | announce-ip must be an IPv4 or IPv6 address or a host name: got"
             + " host/example",
@@ -322,13 +325,13 @@ class ReadSentinelLinesTest {
         "known-address redis-1 redis-2 | known-address must have a host name and its address: got"
             + " redis-1 redis-2",
         "state-config-file /x | state-config-file is not supported yet: remove the line: got /x",
-        "notification-script orders /x | notification-script for 'orders' must be a program that"
-            + " can be run: got /x",
-        "client-reconfig-script orders /x | client-reconfig-script for 'orders' must be a program"
-            + " that can be run: got /x",
-        "monitr x | monitr is no directive: did you mean 'sentinel monitor'?",
-        "down-after orders 5 | down-after is no directive",
-        "port 5 | port is no directive: did you mean 'port'?",
+        "notification-script orders /x | notification-script for 'orders' must be an"
+            + " executable file: got /x",
+        "client-reconfig-script orders /x | client-reconfig-script for 'orders' must"
+            + " be an executable file: got /x",
+        "monitr x | monitr is not a known directive: did you mean 'sentinel monitor'?",
+        "down-after orders 5 | down-after is not a known directive",
+        "port 5 | port is not a known directive: did you mean 'port'?",
       })
   void brokenRuleIsNamedWithPlaceAndValue(String line, String problem) {
     assertThat(home.problems(ORDERS + "sentinel " + line))
@@ -347,7 +350,8 @@ class ReadSentinelLinesTest {
         .singleElement()
         .asString()
         .startsWith("sentinel.conf:3: ")
-        .containsPattern(" must (name|rename|stand).* once");
+        .containsPattern(
+            " (must not list a peer id with two|must not rename a command twice|is a duplicate)");
   }
 
   @ParameterizedTest
@@ -358,7 +362,7 @@ class ReadSentinelLinesTest {
           .singleElement()
           .asString()
           .contains("must be in 0..4611686018427387903; ")
-          .contains("cannot fail over any more. To repair it, stop all supervisors")
+          .contains("can no longer fail over. To repair it, stop all supervisors")
           .endsWith(": got " + epoch);
     }
   }
@@ -382,8 +386,8 @@ class ReadSentinelLinesTest {
                 sentinel current-epoch y
                 """))
         .containsExactly(
-            "sentinel.conf:1: auth-pass for 'nobody' is about a master that no 'sentinel monitor'"
-                + " line names",
+            "sentinel.conf:1: auth-pass for 'nobody' refers to a master that has no"
+                + " 'sentinel monitor' line",
             "sentinel.conf:2: port must be a whole number: got x",
             "sentinel.conf:3: monitor for 'orders' must have quorum > 0: got 0",
             "sentinel.conf:5: has unbalanced quotes",
@@ -403,8 +407,8 @@ class ReadSentinelLinesTest {
     assertThat(problems).hasSize(7).noneMatch(problem -> problem.contains("s3cret"));
     assertThat(problems.get(0))
         .isEqualTo(
-            "sentinel.conf:2: auth-pass takes <name> <password>: got 3 arguments (a value with"
-                + " blanks needs quotes)");
+            "sentinel.conf:2: auth-pass takes <name> <password>: got 3 arguments (a value"
+                + " with spaces needs quotes)");
   }
 
   @Test
@@ -453,8 +457,9 @@ class ReadSentinelLinesTest {
             home.warnings(
                 ORDERS + "sentinel connection-refused-down-after-milliseconds orders 30000"))
         .containsExactly(
-            "sentinel.conf:2: connection-refused-down-after-milliseconds for 'orders' has no effect:"
-                + " down-after-milliseconds (30000) is sooner: got 30000");
+            "sentinel.conf:2: connection-refused-down-after-milliseconds for 'orders' has"
+                + " no effect:"
+                + " down-after-milliseconds (30000) expires first: got 30000");
   }
 
   @Test
@@ -465,7 +470,8 @@ class ReadSentinelLinesTest {
 
     assertThat(home.read().warnings())
         .extracting(Problem::toString)
-        .containsExactly("sentinel.conf: holds passwords and can be read by everybody: chmod 600");
+        .containsExactly(
+            "sentinel.conf: contains passwords and is world-readable: run chmod 600 on it");
   }
 
   @Test

@@ -191,12 +191,14 @@ class ReadServerLinesTest {
         "port 010 ; port must be a whole number without leading zeros: got 010",
         "port +5 ; port must be a whole number: got +5",
         "port 70000 ; port must be <= 65535: got 70000",
-        "port 5 6 ; port takes <port>: got 2 arguments (a value with blanks needs quotes)",
-        "bind a b c d e f g h i j k l m n o p q ; bind takes <address> ...: got 17 arguments (a value with blanks needs quotes)",
-        "metrics-token-file /no/such ; metrics-token-file must name a file that can be read: got /no/such",
+        "port 5 6 ; port takes <port>: got 2 arguments (a value with spaces needs quotes)",
+        "bind a b c d e f g h i j k l m n o p q ; bind takes <address> ...: got 17"
+            + " arguments (a value with spaces needs quotes)",
+        "metrics-token-file /no/such ; metrics-token-file must name a readable file: got /no/such",
         "bind-source-addr zz ; bind-source-addr must be a literal IPv4 or IPv6 address: got zz",
         "protected-mode maybe ; protected-mode must be yes or no: got maybe",
-        "loglevel loud ; loglevel must be one of debug, verbose, notice, warning, nothing: got loud",
+        "loglevel loud ; loglevel must be one of debug, verbose, notice, warning,"
+            + " nothing: got loud",
         "supervised x ; supervised must be one of no, upstart, systemd, auto: got x",
         "maxclients 0 ; maxclients must be > 0: got 0",
         "maxclients 4294967296 ; maxclients must be <= 4294967295: got 4294967296",
@@ -218,26 +220,29 @@ class ReadServerLinesTest {
             + " 0: got -1",
         "shutdown-on-sigint foo ; shutdown-on-sigint must be one of save, nosave, now, force: got"
             + " foo",
-        "shutdown-on-sigint save nosave ; shutdown-on-sigint must not say both save and nosave: got"
+        "shutdown-on-sigint save nosave ; shutdown-on-sigint must not contain both"
+            + " save and nosave: got"
             + " save nosave",
-        "logfile /no/such/folder/x ; logfile must be in a folder that exists: got"
+        "logfile /no/such/folder/x ; logfile must be in an existing directory: got"
             + " /no/such/folder/x",
-        "dir /no/such/folder ; dir must name a folder that exists: got /no/such/folder",
-        "dir '' ; dir must name a folder that exists: got ''",
-        "dir ; dir takes <folder>: got 0 arguments",
+        "dir /no/such/folder ; dir must name an existing directory: got /no/such/folder",
+        "dir '' ; dir must name an existing directory: got ''",
+        "dir ; dir takes <directory>: got 0 arguments",
         "metrics-port 65536 ; metrics-port must be <= 65535: got 65536",
         "metrics-bind localhost ; metrics-bind must be a literal IPv4 or IPv6 address:"
             + " got localhost",
-        "tls-port 6380 ; tls-port cannot be had: TLS needs tls-cert-file and tls-key-file",
-        "tls-replication yes ; tls-replication cannot be had: tls-replication needs"
+        "tls-port 6380 ; tls-port cannot be enabled: TLS needs tls-cert-file and tls-key-file",
+        "tls-replication yes ; tls-replication cannot be enabled: tls-replication needs"
             + " tls-ca-cert-file",
-        "aclfile users.acl ; aclfile must name a file that can be read: got users.acl",
-        "prot 5 ; prot is no directive: did you mean 'port'?",
-        "down-after-milliseconds orders 5 ; down-after-milliseconds is no directive: did you mean"
+        "aclfile users.acl ; aclfile must name a readable file: got users.acl",
+        "prot 5 ; prot is not a known directive: did you mean 'port'?",
+        "down-after-milliseconds orders 5 ; down-after-milliseconds is not a known"
+            + " directive: did you mean"
             + " 'sentinel down-after-milliseconds'?",
-        "colour blue ; colour is no directive",
-        "'' x ; is no directive",
-        "maxmemory 1 2 ; maxmemory takes <value>: got 2 arguments (a value with blanks needs quotes)",
+        "colour blue ; colour is not a known directive",
+        "'' x ; is not a known directive",
+        "maxmemory 1 2 ; maxmemory takes <value>: got 2 arguments (a value with spaces"
+            + " needs quotes)",
         "module.setting ; module.setting takes <value>: got 0 arguments",
       })
   void brokenRuleIsNamedWithPlaceAndValue(String line, String problem) {
@@ -277,7 +282,7 @@ class ReadServerLinesTest {
   @Test
   void nulByteIsRefused() {
     assertThat(home.problems("port 1\u0000\n"))
-        .containsExactly("sentinel.conf:1: holds a NUL byte: this is not a text file");
+        .containsExactly("sentinel.conf:1: contains a NUL byte: this is not a text file");
   }
 
   @Test
@@ -285,6 +290,6 @@ class ReadServerLinesTest {
     assertThat(home.problems("", "--port", "x"))
         .containsExactly("command line: port must be a whole number: got x");
     assertThat(home.problems("", "--sentinel", "port", "5"))
-        .containsExactly("command line: port is no directive: did you mean 'port'?");
+        .containsExactly("command line: port is not a known directive: did you mean 'port'?");
   }
 }

@@ -122,8 +122,8 @@ class SaveTest {
         .isThrownBy(
             () -> ConfigFile.open(home.source(), () -> ID, new FailingFileOps(() -> {}).readOnly()))
         .withMessage(
-            "sentinel.conf: must be writable: what a supervisor may not forget is kept in it (a"
-                + " read-only file needs --state-dir)");
+            "sentinel.conf: must be writable: the supervisor saves its state there (for a"
+                + " read-only file, use --state-dir)");
   }
 
   @Test
@@ -139,7 +139,7 @@ class SaveTest {
     assertThat(warnings)
         .singleElement()
         .asString()
-        .startsWith("sentinel.conf: stands in a folder that cannot be written: saving will fail");
+        .startsWith("sentinel.conf: is in a read-only directory: saving will fail");
   }
 
   @ParameterizedTest
@@ -203,7 +203,7 @@ class SaveTest {
             Failed.class,
             failed -> {
               assertThat(failed.step()).isEqualTo(Step.CREATE);
-              assertThat(failed.cause()).isEqualTo("no such file or folder");
+              assertThat(failed.cause()).isEqualTo("no such file or directory");
             });
   }
 

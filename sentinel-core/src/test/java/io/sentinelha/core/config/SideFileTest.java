@@ -175,7 +175,7 @@ class SideFileTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .endsWith(" for 'orders' is ignored: no line watches this master any more");
+        .endsWith(" for 'orders' is ignored: this master is no longer monitored");
   }
 
   // Primaries of included files.
@@ -297,7 +297,7 @@ class SideFileTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("more.conf:1: monitor for 'orders' is passed over");
+        .startsWith("more.conf:1: monitor for 'orders' is ignored: the master was removed");
     saved(state -> state);
     saved(state -> States.add(state, "orders", OTHER, 1));
     assertThat(home.text(SIDE)).doesNotContain("removed");
@@ -438,7 +438,7 @@ class SideFileTest {
 
     assertThatExceptionOfType(ConfigException.class)
         .isThrownBy(() -> ConfigFile.open(fixed(), () -> ID))
-        .withMessageContaining("/state: must be a folder that can be written");
+        .withMessageContaining("/state: must be a writable directory");
   }
 
   // Damage.
@@ -457,11 +457,11 @@ class SideFileTest {
         "{\"format\":\"sentinel-ha-state\",\"version\":1,\"removed\":5} | is damaged: \"removed\""
             + " is not a list",
         "{\"format\":\"sentinel-ha-state\",\"version\":1,\"removed\":[5]} | is damaged: \"removed\""
-            + " holds something that is no text",
+            + " contains a value that is not a string",
         "{\"format\":\"sentinel-ha-state\",\"version\":1,\"server\":{\"loglevel\":{}}} | is damaged:"
             + " \"server.loglevel.value\" is not a list",
         "{\"format\":\"sentinel-ha-state\",\"version\":1,\"server\":{\"x\":{\"value\":[],"
-            + "\"over\":[]}}} | x is no directive: another release wrote it",
+            + "\"over\":[]}}} | x is not a known directive: a different release wrote this file",
         "{\"format\":\"sentinel-ha-state\",\"version\":1,\"primaries\":{\"orders\":{\"auth-pass\":"
             + "{\"value\":[[\"a\",\"s3cret\"]],\"over\":[]}}}} | auth-pass for 'orders' takes"
             + " <name> <password>: got 2 arguments",

@@ -46,7 +46,7 @@ final class SlipsTest {
     "\u201cSecret7\u201d, typographic quotes",
     "Secret7\u00a0, (U+00A0)",
     "Secret7\u200b, (U+200B)",
-    "${SECRET7}, not filled in",
+    "${SECRET7}, unexpanded variable",
   })
   void aPasswordThatWasHardlyMeantIsWarnedOf(String password, String expected) throws Exception {
     String said = warnings(utf8(MONITOR + "sentinel auth-pass m " + password + "\n"));
@@ -62,13 +62,14 @@ final class SlipsTest {
 
   @Test
   void linesThatEndInCrAloneAreWarnedOf() throws Exception {
-    assertThat(warnings(utf8("# a comment\r" + MONITOR.replace('\n', '\r')))).contains("end in CR");
+    assertThat(warnings(utf8("# a comment\r" + MONITOR.replace('\n', '\r'))))
+        .contains("CR line endings");
   }
 
   @Test
   void aNoBreakSpaceBehindTheDirectiveIsNamedAndTheValueHidden() throws Exception {
     assertThat(refusal(utf8("requirepass\u00a0secret7\n")))
-        .contains("s.conf:1: requirepass has an invisible character (U+00A0) behind it")
+        .contains("s.conf:1: requirepass has an invisible character (U+00A0) after it")
         .doesNotContain("secret7");
   }
 

@@ -44,7 +44,7 @@ public final class ClusterCheck {
       check.numbers();
       check.ownName();
     } else if (draft.says(ClusterKeys.NODE) || draft.isUnreadable(ClusterKeys.NODE)) {
-      check.warn(ClusterKeys.NODE, "has no effect: no 'cluster.' directive asks for a cluster", "");
+      check.warn(ClusterKeys.NODE, "has no effect without a 'cluster.*' directive", "");
     }
     return check.found;
   }
@@ -108,13 +108,13 @@ public final class ClusterCheck {
         if (other != null && !other.name().equals(seed.name())) {
           warn(
               ClusterKeys.SEEDS,
-              "has two members that would listen at port "
+              "has two members that would listen on port "
                   + port.getAsInt()
                   + " of one host, "
                   + other
                   + " and "
                   + seed
-                  + ": end one name with another number, or say the port: Name@Host:Port",
+                  + ": end one name with a different number, or specify the port: Name@Host:Port",
               "");
         }
       }
@@ -131,7 +131,7 @@ public final class ClusterCheck {
               + ClusterKeys.BASE_PORT.name()
               + " ("
               + draft.ports().base()
-              + "); choose a smaller one, or say the port: Name@Host:Port",
+              + "); choose a smaller number, or specify the port: Name@Host:Port",
           node.toString());
     }
   }
@@ -154,8 +154,7 @@ public final class ClusterCheck {
       String why = always ? "in a cluster" : "with cluster.discovery " + search;
       String reason =
           key.is(ClusterKeys.BOOTSTRAP)
-              ? " (more than half of all members that there will be, so that no two parts of them"
-                  + " found a cluster each)"
+              ? " (a majority of all planned members, so that two separate clusters cannot form)"
               : "";
       String line = "'" + key.directive().form() + "'";
       String rule =
@@ -173,8 +172,7 @@ public final class ClusterCheck {
       draft
           .find(key)
           .filter(file -> !Files.isReadable(directory.resolve(file)))
-          .ifPresent(
-              file -> add(Weight.ERROR_HERE, key, "must name a file that can be read", file));
+          .ifPresent(file -> add(Weight.ERROR_HERE, key, "must name a readable file", file));
     }
     together(ClusterKeys.ETCD_CERTIFICATE, ClusterKeys.ETCD_KEY);
     together(ClusterKeys.ETCD_KEY, ClusterKeys.ETCD_CERTIFICATE);
@@ -191,7 +189,7 @@ public final class ClusterCheck {
             url ->
                 error(
                     ClusterKeys.K8S_SERVER,
-                    "must begin with https://, or everybody on the way can read the token; '"
+                    "must begin with https://, or the token is sent in clear text; '"
                         + ClusterKeys.K8S_INSECURE.name()
                         + " on' allows it",
                     url.toString()));
@@ -209,13 +207,11 @@ public final class ClusterCheck {
       return;
     }
     atLeast(
-        ClusterKeys.BOOTSTRAP,
-        draft.safeBootstrap(),
-        "otherwise two parts of a new cluster can found one each");
+        ClusterKeys.BOOTSTRAP, draft.safeBootstrap(), "otherwise two separate clusters can form");
     atLeast(
         ClusterKeys.MIN_VOTERS,
         draft.safeMinVoters(),
-        "otherwise a supervisor that has found nobody yet fails masters over alone");
+        "otherwise a supervisor that has not found its peers yet can fail over a master alone");
   }
 
   private void atLeast(ClusterKey<Integer> key, int least, String reason) {

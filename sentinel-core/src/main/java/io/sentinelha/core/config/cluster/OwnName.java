@@ -42,10 +42,10 @@ final class OwnName {
     }
     String seeds = ClusterKeys.SEEDS.name();
     if (draft.seeds().isEmpty()) {
-      String rule = "static finds nobody: name the members in " + seeds;
+      String rule = "static has no seeds: list the members in " + seeds;
       found.add(new Finding(Weight.WARNING, ClusterKeys.DISCOVERY.name(), rule, Optional.empty()));
     } else if (!draft.seeds().contains(draft.withPort(self))) {
-      add(Weight.WARNING, "is not among " + seeds + ": is it spelled as there?");
+      add(Weight.WARNING, "is not among " + seeds + ": check that both use the same spelling");
     }
   }
 
@@ -105,14 +105,14 @@ final class OwnName {
     Optional<String> name = draft.find(app);
     if (name.isPresent() && !name.get().equals(self.name())) {
       String start = "'" + name.get() + "@'";
-      add(Weight.ERROR, "must begin with " + start + ": others call it so by " + app.name());
+      add(Weight.ERROR, "must begin with " + start + ": peers derive its name from " + app.name());
     }
   }
 
   private void behindAt(String host, String reason) {
     add(
         Weight.ERROR,
-        "must have " + host + " behind the '@': others call it so by '" + reason + "'");
+        "must have " + host + " after the '@': peers derive its name from '" + reason + "'");
   }
 
   private void add(Weight weight, String rule) {

@@ -63,7 +63,7 @@ final class Values {
     try {
       node = NodeName.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new BadValue("is no name of a node: " + e.getMessage());
+      throw new BadValue("is not a valid node name: " + e.getMessage());
     }
     boolean isAddress = node.host().indexOf(':') >= 0;
     if (!isAddress && HostName.canonical(node.host()).isEmpty()) {
@@ -176,7 +176,7 @@ final class Values {
   /** An HTTP or HTTPS URL. One with credentials is rejected without being echoed. */
   static URI url(String text) throws BadValue {
     if (text.indexOf('@') >= 0) {
-      throw new BadValue("must be addresses without a login in them");
+      throw new BadValue("must not contain credentials");
     }
     String example = "must begin with https:// or http:// and a host";
     try {
@@ -196,7 +196,7 @@ final class Values {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new BadValue("must be a name that this system can open", text);
+      throw new BadValue("must be a valid path", text);
     }
   }
 }

@@ -86,11 +86,11 @@ public final class Variables {
       return;
     }
     if (!key.is(ClusterKeys.NODE) && !key.is(ClusterKeys.SECRET)) {
-      warnings.put(other, "is not read: a dot is two underscores, " + name);
+      warnings.put(other, "is ignored: write each dot as two underscores, as in " + name);
     } else if (!given.containsKey(name)) {
       add(other, key.name(), value);
     } else if (!value.equals(given.get(name))) {
-      errors.put(other, "says something else than " + name + ": unset one of the two");
+      errors.put(other, "conflicts with " + name + ": unset one of the two");
     }
   }
 
@@ -98,8 +98,8 @@ public final class Variables {
     if (value.indexOf(UNREADABLE) >= 0) {
       errors.put(
           variable,
-          "has characters that this process cannot read: start it with LC_ALL=C.UTF-8, or use"
-              + " plain ones");
+          "contains characters that this process cannot decode: start it with"
+              + " LC_ALL=C.UTF-8, or use ASCII");
     }
     settings.add(new Setting(variable, directive, value));
   }

@@ -133,7 +133,7 @@ public final class Directives {
   /**
    * Suggests a directive for an unknown name, if one is spelled similarly.
    *
-   * @param isSentinel whether the name followed {@code sentinel}
+   * @param isSentinel whether the name appeared in a "sentinel ..." line
    */
   public static Optional<String> nearest(String name, boolean isSentinel) {
     return all().stream()
