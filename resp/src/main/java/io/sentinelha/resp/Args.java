@@ -215,7 +215,8 @@ public final class Args {
     }
   }
 
-  private static int fold(int character) {
+  /** Converts an ASCII letter to lower case. */
+  static int fold(int character) {
     return character >= 'A' && character <= 'Z' ? character + ('a' - 'A') : character;
   }
 }

@@ -77,15 +77,11 @@ public final class Glob {
   }
 
   private boolean matchesOne(int step, byte value) {
-    int unsigned = ignoreCase ? fold(value & 0xff) : value & 0xff;
+    int unsigned = ignoreCase ? Args.fold(value & 0xff) : value & 0xff;
     if (step < ANY_ONE) {
       return step == unsigned;
     }
     return step == ANY_ONE || classes[step - FIRST_CLASS].get(unsigned);
-  }
-
-  private static int fold(int value) {
-    return value >= 'A' && value <= 'Z' ? value + ('a' - 'A') : value;
   }
 
   /** Compiles a pattern into steps. */
@@ -161,7 +157,7 @@ public final class Glob {
     }
 
     private int literal(byte value) {
-      return ignoreCase ? fold(value & 0xff) : value & 0xff;
+      return ignoreCase ? Args.fold(value & 0xff) : value & 0xff;
     }
   }
 }

@@ -3,6 +3,7 @@ package io.sentinelha.resp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -164,7 +165,9 @@ public final class RespReader {
   /** Parses a length or element count. If {@code nullable}, -1 stands for null. */
   private int length(ByteBuf in, int start, int end, int most, boolean nullable)
       throws ProtocolException {
-    long length = Decimal.parse(in, start + 1, end - start - 1).orElse(Long.MIN_VALUE);
+    byte[] text = ByteBufUtil.getBytes(in, start + 1, end - start - 1);
+    long length =
+        Digits.isNumber(text, 0, text.length) ? Digits.parse(text, 0, text.length) : Long.MIN_VALUE;
     if (length < (nullable ? -1 : 0)) {
       throw error("invalid length");
     }

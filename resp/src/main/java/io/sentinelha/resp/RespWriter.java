@@ -101,9 +101,7 @@ public final class RespWriter {
 
   /** An argument of a request as a bulk string. */
   public RespWriter bulk(Request request, int index) {
-    header('$', request.length(index));
-    request.writeTo(out, index);
-    return end();
+    return bulk(request.bytes(index));
   }
 
   /** No bulk string: {@code $-1}, or RESP3's null. */
