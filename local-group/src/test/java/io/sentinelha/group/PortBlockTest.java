@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever claims ports gets others than everybody else. */
+/** Checks that port blocks never overlap. */
 final class PortBlockTest {
 
   private static final int BLOCKS = 38;

@@ -11,10 +11,10 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Metrics look at what is published and decide nothing. */
+/** Checks that metrics only read the supervisor's published state. */
 final class ArchitectureTest {
 
-  /** What a supervisor shows of itself; a class inside one of them counts with it. */
+  /** The supervisor's observable types, including their nested classes. */
   private static final Set<String> SHOWN =
       Set.of(
           "io.sentinelha.core.engine.SupervisorView",
@@ -35,7 +35,7 @@ final class ArchitectureTest {
           .importPackages("io.sentinelha.metrics");
 
   @Test
-  void metricsKnowOfTheSupervisorOnlyWhatItShows() {
+  void metricsUseOnlyTheSupervisorsObservableTypes() {
     noClasses()
         .should()
         .dependOnClassesThat(describe("are not shown by the supervisor", ArchitectureTest::hidden))
@@ -64,7 +64,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void figuresAndPagesDoNotKnowHowTheyAreCarried() {
+  void metricsAndRoutesDoNotDependOnTheTransport() {
     noClasses()
         .that()
         .haveSimpleNameNotStartingWith("Http")
@@ -77,7 +77,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void nothingStaticChanges() {
+  void staticFieldsAreFinal() {
     noFields().that().areStatic().should().notBeFinal().check(OURS);
   }
 }

@@ -11,7 +11,7 @@ final class FailoverMetersTest {
       "sentinelha_failovers_total{outcome=\"switched\",trigger=\"automatic\"} ";
 
   @Test
-  void aFailoverThatIsToldAgainCountsOnceWithItsLatestLoss() {
+  void anUpdatedFailoverCountsOnceWithItsLatestLoss() {
     try (SupervisorMetrics metrics = new SupervisorMetrics()) {
       metrics.onAccount(Views.failover(Account.Standing.LEADER, 30));
       metrics.onAccount(Views.failover(Account.Standing.LEADER, 100));

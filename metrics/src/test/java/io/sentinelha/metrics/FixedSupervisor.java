@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Shows one master, and notes the orders that it gets. */
+/** A stub supervisor with one master that records the requests it gets. */
 final class FixedSupervisor implements Overview, Controls {
 
   static final String NAME = "a/b+c";

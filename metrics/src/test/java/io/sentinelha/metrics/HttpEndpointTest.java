@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The endpoint, spoken to by clients good and bad, byte by byte. */
+/** Tests the HTTP server over raw sockets, with valid and misbehaving clients. */
 final class HttpEndpointTest {
 
   private static final int PATIENCE_MILLIS = 30_000;
@@ -88,7 +88,7 @@ final class HttpEndpointTest {
   }
 
   @Test
-  void whatIsNotThereIsNotFound() throws Exception {
+  void anUnknownPathReturns404() throws Exception {
     for (String path : List.of("/metrics/", "/metrics/x", "/healthz2", "/../metrics", "*")) {
       assertThat(once("GET " + path + GET)).as(path).startsWith("HTTP/1.1 404 ");
     }
@@ -141,14 +141,14 @@ final class HttpEndpointTest {
   }
 
   @Test
-  void nonsenseIsRefused() throws Exception {
+  void aMalformedRequestIsRejected() throws Exception {
     assertThat(once("PING")).startsWith("HTTP/1.1 400 ");
     assertThat(once("\u0016\u0003\u0001\u0002\u0000 x y\r\n")).startsWith("HTTP/1.1 ");
     assertThat(once("GET /healthz" + GET)).as("others are served").startsWith("HTTP/1.1 200 ");
   }
 
   @Test
-  void whoDoesNotFinishARequestKeepsNobodyWaitingAndIsCutOff() throws Exception {
+  void anIncompleteRequestBlocksNoOtherClientAndTimesOut() throws Exception {
     restart(new Bounds(4096, 8192, 64, Duration.ofMinutes(5)));
     beginTwentyRequests();
     assertThat(once("GET /healthz" + GET)).startsWith("HTTP/1.1 200 ");
@@ -170,20 +170,20 @@ final class HttpEndpointTest {
   }
 
   @Test
-  void whoDoesNotTakeTheAnswerIsCutOff() throws Exception {
+  void aClientThatDoesNotReadIsDisconnected() throws Exception {
     restart(new Bounds(4096, 8192, 1, Duration.ofSeconds(2)));
     health.set(new Health(true, "x".repeat(50_000_000)));
     Socket client = connect();
     send(client, "GET /healthz" + GET + "\r\n");
     assertThat(client.getInputStream().read()).as("the answer has begun").isEqualTo('H');
     health.set(new Health(true, "ok\n"));
-    // There is room for one: whoever is served next has it from the one that was cut off.
+    // The limit is one connection, so this succeeds only after the first was closed.
     await().ignoreExceptions().until(() -> once("GET /healthz" + GET).endsWith("ok\n"));
     assertThat(rest(client).length()).isLessThan(50_000_000);
   }
 
   @Test
-  void requestsThatAreNotWaitedForDoNotPileUpAnswers() throws Exception {
+  void pipelinedRequestsDoNotPileUpResponses() throws Exception {
     health.set(new Health(true, "x".repeat(20_000_000)));
     Socket client = connect();
     send(client, ("GET /healthz" + GET + "\r\n").repeat(50));
@@ -219,7 +219,7 @@ final class HttpEndpointTest {
             "cannot listen for metrics on 127.0.0.1:" + endpoint.port() + ": ");
   }
 
-  /** Sends one request on a connection of its own, and tells all that came back. */
+  /** Sends one request on a new connection, and returns the whole response. */
   private String once(String request) throws IOException {
     try (Socket client = connect()) {
       send(client, request + "Connection: close\r\n\r\n");
@@ -238,7 +238,7 @@ final class HttpEndpointTest {
     try {
       client.getOutputStream().write(bytes.getBytes(ISO_8859_1));
     } catch (SocketException e) {
-      // It was cut off before it had said everything; what it heard is still to be read.
+      // The server closed the connection early; its response can still be read.
       assertThat(client.isConnected()).isTrue();
     }
   }
@@ -259,7 +259,7 @@ final class HttpEndpointTest {
         }
       }
     } catch (SocketException e) {
-      return all.toString(ISO_8859_1); // Reset: an end as well.
+      return all.toString(ISO_8859_1); // A reset also ends the response.
     }
     return all.toString(ISO_8859_1);
   }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page about metrics for operators leaves nothing out and invents nothing. */
+/** Checks that the metrics reference lists exactly the metrics that exist. */
 final class MetricsPageTest {
 
-  /** Tests run in the folder of their module, beside the documentation. */
+  /** Tests run in their module's directory. */
   private static final Path PAGE = Path.of("..", "docs", "metrics.md");
 
   private static final String TYPE = "# TYPE ";

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Names, labels and values, as dashboards and alerts rely on them. */
+/** Tests the metric names, labels and values that dashboards and alerts rely on. */
 final class SupervisorMetricsTest {
 
   private static final long NOW = 10_000;
@@ -45,7 +45,7 @@ final class SupervisorMetricsTest {
     "redis_sentinel_master_setting_parallel_syncs, 3.0",
     "redis_sentinel_master_setting_down_after_milliseconds, 5000.0"
   })
-  void whatRedisExporterShowsOfAPrimaryHasItsNamesAndLabels(String name, String value) {
+  void masterMetricsMatchRedisExporter(String name, String value) {
     assertThat(lines()).contains(name + WHERE + " " + value);
   }
 
@@ -60,7 +60,7 @@ final class SupervisorMetricsTest {
     "sentinelha_current_epoch, 9.0",
     "sentinelha_state_unsaved, 0.0"
   })
-  void whatConcernsTheWholeSupervisorHasNoLabels(String name, String value) {
+  void globalMetricsHaveNoLabels(String name, String value) {
     assertThat(lines()).contains(name + " " + value);
   }
 
@@ -85,7 +85,7 @@ final class SupervisorMetricsTest {
   }
 
   @Test
-  void whatAFailoverCostIsAFigureOnlyIfItIsKnown() {
+  void lostBytesAreReportedOnlyIfKnown() {
     assertThat(lines())
         .contains(
             "sentinelha_last_loss_bytes{certainty=\"exact\",master_name=\"orders\"} 100.0",
@@ -138,7 +138,7 @@ final class SupervisorMetricsTest {
   }
 
   @Test
-  void whatTakesTimeIsAHistogramInSeconds() {
+  void durationsAreHistogramsInSeconds() {
     metrics.onCommand("ping", 200_000, false);
     metrics.onCommand("auth", 200_000, true);
     metrics.onSave(true, 2_000_000);
@@ -158,7 +158,7 @@ final class SupervisorMetricsTest {
   }
 
   @Test
-  void clientsThatAreTurnedAwayAreCountedByReason() {
+  void rejectedClientsAreCountedByReason() {
     metrics.onRejected("max_clients");
     assertThat(lines())
         .contains("sentinelha_rejected_connections_total{reason=\"max_clients\"} 1.0");
@@ -180,7 +180,7 @@ final class SupervisorMetricsTest {
   }
 
   @Test
-  void openMetricsIsGivenToWhoeverNamesIt() {
+  void openMetricsIsServedIfAccepted() {
     String prometheus =
         "application/openmetrics-text;version=1.0.0;escaping=allow-utf-8;q=0.6,"
             + "text/plain;version=0.0.4;q=0.4,*/*;q=0.2";
@@ -191,7 +191,7 @@ final class SupervisorMetricsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "*/*", "text/plain", "application/vnd.google.protobuf;q=0.9,*/*"})
-  void everybodyElseGetsTheOlderText(String accept) {
+  void theTextFormatIsTheDefault(String accept) {
     String type = SupervisorMetrics.negotiate(accept);
     assertThat(type).isEqualTo("text/plain; version=0.0.4; charset=utf-8");
     assertThat(metrics.scrape(type)).doesNotContain("# EOF");

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Views made by hand. */
+/** Builds supervisor views and failover records for tests. */
 final class Views {
 
   static final String ID = "0123456789012345678901234567890123456789";
@@ -34,7 +34,7 @@ final class Views {
         ID, new Epoch(9), DurableState.Identity.DEFAULT, -1, 0, false, Map.of(), 0, byName);
   }
 
-  /** Up since ever, with two replicas and two peers; one of each is down and not connected. */
+  /** A healthy master with two replicas and two peers; one of each is down and disconnected. */
   static PrimaryView primary(String name, boolean down) {
     return primary(name, down, OptionalLong.of(100));
   }
@@ -42,7 +42,7 @@ final class Views {
   /**
    * The same after a failover.
    *
-   * @param lost how many bytes that cost; empty when nothing tells
+   * @param lost how many bytes that cost; empty if unknown
    */
   static PrimaryView primary(String name, boolean down, OptionalLong lost) {
     return new PrimaryView(

@@ -1,4 +1,4 @@
-/** Figures for a view made by hand, and HTTP as strangers speak it. */
+/** Tests of the metrics and the HTTP endpoint. */
 @NullMarked
 package io.sentinelha.metrics;
 

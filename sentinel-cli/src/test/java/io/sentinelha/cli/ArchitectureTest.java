@@ -9,7 +9,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The command line stands on top; the arrows between modules point one way. */
+/** Checks that dependencies between modules point one way, with the command line on top. */
 final class ArchitectureTest {
 
   private static final JavaClasses OURS =
@@ -62,7 +62,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void figuresAreMadeByMetricsAlone() {
+  void onlyTheMetricsModuleUsesMetricsLibraries() {
     noClasses()
         .that()
         .resideOutsideOfPackage("io.sentinelha.metrics..")
@@ -73,7 +73,7 @@ final class ArchitectureTest {
   }
 
   @Test
-  void nothingStaticChanges() {
+  void staticFieldsAreFinal() {
     noFields().that().areStatic().should().notBeFinal().check(OURS);
   }
 }

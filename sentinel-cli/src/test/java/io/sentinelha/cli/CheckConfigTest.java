@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A configuration is judged without being touched. */
+/** Tests check-config, which must validate a file without changing it. */
 final class CheckConfigTest {
 
   private static final String ID = "sentinel myid 0123456789012345678901234567890123456789\n";
@@ -17,7 +17,7 @@ final class CheckConfigTest {
   @TempDir private Path folder;
 
   @Test
-  void aGoodOneIsSummedUp() throws Exception {
+  void aValidFileIsSummarized() throws Exception {
     Path file =
         config(
             """
@@ -40,7 +40,7 @@ final class CheckConfigTest {
   }
 
   @Test
-  void whatIsMissingOnThisMachineIsNoFaultOfAFileForAnother() throws Exception {
+  void elsewhereTurnsMissingPathsIntoWarnings() throws Exception {
     Path file =
         config(
             """
@@ -89,7 +89,7 @@ final class CheckConfigTest {
   }
 
   @Test
-  void everythingThatIsWrongIsSaidWithItsPlaceAndNothingIsWritten() throws Exception {
+  void allErrorsAreReportedWithTheirLineAndNothingIsWritten() throws Exception {
     Path file =
         config(
             """
@@ -114,7 +114,7 @@ final class CheckConfigTest {
   }
 
   @Test
-  void whatListensNowhereCannotStart() throws Exception {
+  void aConfigurationWithoutAListenerIsRejected() throws Exception {
     Path file = config("port 0\n");
     Outcome outcome = Outcome.of("check-config", file.toString());
     assertThat(outcome.status()).isEqualTo(1);
@@ -147,7 +147,7 @@ final class CheckConfigTest {
     assertThat(Outcome.of("check-config", file.toString()).status()).isZero();
   }
 
-  /** The lines of the first example below a heading of the page about operating. */
+  /** Returns the first example below a heading of the manual. */
   private static String example(String heading) throws Exception {
     String page = Files.readString(Path.of("..", "docs", "operating.md"));
     String section = page.substring(page.indexOf("\n### " + heading + "\n"));

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How arguments are understood, and what is said about those that are not. */
+/** Tests argument parsing, help and usage errors. */
 final class CommandLineTest {
 
   @TempDir private Path folder;
@@ -62,7 +62,7 @@ final class CommandLineTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "master-addr", "check-config", "masters --port x"})
-  void wrongUsageSaysWhatIsRight(String line) {
+  void aUsageErrorPrintsTheUsage(String line) {
     Outcome outcome = Outcome.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err()).contains("Usage: sentinel");
@@ -78,7 +78,7 @@ final class CommandLineTest {
   }
 
   @Test
-  void aServerForTheDemoThatIsNotInstalledIsNamedAndTheDemoThatNeedsNone() {
+  void aMissingDemoServerIsReportedWithTheBundledAlternative() {
     Outcome outcome = Outcome.of("demo", "--server", "no-such-server");
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).contains("no-such-server", "bundled server");
@@ -102,7 +102,7 @@ final class CommandLineTest {
   }
 
   @Test
-  void directivesBehindTheFileOverrideItAndAreCheckedLikeIt() throws Exception {
+  void directivesAfterTheFileOverrideItAndAreValidated() throws Exception {
     String file = Files.writeString(folder.resolve("good.conf"), "port 26379\n").toString();
     Outcome unknown = Outcome.of(file, "--nosuch", "1");
     assertThat(unknown.status()).isEqualTo(1);

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A program as a process of its own, with its output in a file: ours, or redis-server. */
+/** Runs Sentinel HA or redis-server as a child process that logs to a file. */
 final class DaemonProcess implements AutoCloseable {
 
   private static final int PATIENCE_SECONDS = 60;
@@ -24,7 +24,7 @@ final class DaemonProcess implements AutoCloseable {
     this.output = output;
   }
 
-  /** Our program with these arguments, working in this folder. */
+  /** Starts Sentinel HA with these arguments and this working directory. */
   static DaemonProcess ours(Path folder, String... arguments) throws IOException {
     return start(folder, command(arguments));
   }

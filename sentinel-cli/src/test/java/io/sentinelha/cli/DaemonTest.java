@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The daemon as a process, as an operator meets it. */
+/** Tests the daemons as real processes: startup, signals and daemonizing. */
 @NeedsLinux
 final class DaemonTest {
 
@@ -33,7 +33,7 @@ final class DaemonTest {
 
   @TempDir private Path folder;
 
-  /** The client's line of CLIENT LIST from a sentinel behind this socket, ended in order. */
+  /** Returns a client's CLIENT LIST line from a supervisor on this socket, then stops it. */
   private static String conversation(DaemonProcess daemon, Path socket) throws Exception {
     try (daemon) {
       await()
@@ -105,9 +105,9 @@ final class DaemonTest {
     }
   }
 
-  /** A file of Redis 7.0 cannot allow it, and libraries send it to whoever says to be newer. */
+  /** A Redis 7.0 ACL cannot grant CLIENT SETINFO, but libraries send it to newer servers. */
   @Test
-  void aLibraryMaySayItsNameWithoutARightToDoSo() throws Exception {
+  void clientSetinfoNeedsNoPermission() throws Exception {
     String port = "" + FreePorts.next();
     Path config =
         Files.writeString(
@@ -125,7 +125,7 @@ final class DaemonTest {
 
   @Test
   @NeedsRedis
-  void aGroupOnIpv6IsNotTakenForSomebodyElse() throws Exception {
+  void aSupervisorOnIpv6RecognizesItself() throws Exception {
     String port = "" + FreePorts.next();
     String master = "" + FreePorts.next();
     Path config =
@@ -141,17 +141,17 @@ final class DaemonTest {
     }
   }
 
-  /** How often a supervisor has introduced itself by way of this server. */
+  /** Counts the supervisor's hello messages through this server. */
   private static int hellos(String port) throws Exception {
     String counts = DaemonProcess.cli("-h", "::1", "-p", port, "info", "commandstats");
     Matcher calls = Pattern.compile("cmdstat_publish:calls=(\\d+)").matcher(counts);
     return calls.find() ? Integer.parseInt(calls.group(1)) : 0;
   }
 
-  /** A service manager that changes its mind must not count that as a failure. */
+  /** A service manager that stops a starting daemon must not see a failure. */
   @ParameterizedTest
   @ValueSource(strings = {"run", "server"})
-  void whoeverIsTerminatedWhileItReadsItsConfigurationHasNotFailed(String kind) throws Exception {
+  void sigtermWhileReadingTheConfigurationExitsWithZero(String kind) throws Exception {
     Path pipe = folder.resolve("pipe.conf");
     new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
     try (DaemonProcess daemon = DaemonProcess.ours(folder, kind, pipe.toString());
@@ -178,7 +178,7 @@ final class DaemonTest {
       assertThat(starter.await()).as(starter.output()).isZero();
     }
     await().atMost(PATIENCE).until(() -> DaemonProcess.cli("-p", port, "ping").equals("PONG"));
-    // Written when it serves already.
+    // The pid file is written after the daemon starts serving.
     await()
         .atMost(PATIENCE)
         .until(() -> Files.exists(pidFile) && Files.readString(pidFile).endsWith("\n"));
@@ -219,7 +219,7 @@ final class DaemonTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"run", "server"})
-  void inTheBackgroundItKeepsWhatStandardInputSaid(String kind) throws Exception {
+  void aDaemonizedProcessKeepsDirectivesFromStandardInput(String kind) throws Exception {
     String port = "" + FreePorts.next();
     Path config = Files.writeString(folder.resolve("s.conf"), "bind 127.0.0.1\ndaemonize yes\n");
     Path input = Files.writeString(folder.resolve("input"), "requirepass word\n");
@@ -237,7 +237,7 @@ final class DaemonTest {
   }
 
   @Test
-  void whatCannotStartSaysWhyAndLeavesNothingBehind() throws Exception {
+  void aFailedStartReportsTheReasonAndLeavesNoFiles() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path config =
           Files.writeString(

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The users of a supervisor, as its file has them and as they get into it. */
+/** Tests how a supervisor loads and saves ACL users. */
 @NeedsRedis
 final class DaemonUsersTest {
 
@@ -20,7 +20,7 @@ final class DaemonUsersTest {
   @TempDir private Path folder;
 
   @Test
-  void theyBeginWithAllChannelsIfTheFileSaysSo() throws Exception {
+  void usersStartWithAllChannelsIfConfigured() throws Exception {
     try (DaemonProcess daemon = start("user app on nopass +@all\nacl-pubsub-default allchannels")) {
       assertThat(ask("acl dryrun app subscribe +switch-master"))
           .as(daemon.output())

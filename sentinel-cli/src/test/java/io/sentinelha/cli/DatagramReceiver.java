@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A Unix datagram socket as systemd and syslog have one. */
+/** A Unix datagram socket that stands in for systemd or syslog. */
 final class DatagramReceiver implements AutoCloseable {
 
   private final Socket socket;

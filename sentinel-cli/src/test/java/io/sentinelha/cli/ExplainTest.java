@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What the command line makes of what supervisors remember. */
+/** Tests the output of explain and history for given failover records. */
 final class ExplainTest {
 
   private static final String LEADER =
@@ -64,7 +64,7 @@ final class ExplainTest {
   }
 
   @Test
-  void whatOthersChoseCommandsNoTerminal() throws Exception {
+  void controlCharactersAreEscaped() throws Exception {
     String account = VOTER.replace("\"subject\":\"AAAA\"", "\"subject\":\"\\u001b[2J\"");
     try (FakeSupervisor voter = telling(account, List.of())) {
       assertThat(explain(voter).out()).contains("\\x1b[2J").doesNotContain("\u001b");
@@ -72,7 +72,7 @@ final class ExplainTest {
   }
 
   @Test
-  void whatMattersMostComesFirstAndOthersAreHeardToo() throws Exception {
+  void theSummaryComesFirstAndPeerRecordsAreMerged() throws Exception {
     String nobody = Integer.toString(FreePorts.next());
     try (FakeSupervisor voter = telling(VOTER, List.of());
         FakeSupervisor leader =
@@ -110,7 +110,7 @@ final class ExplainTest {
   }
 
   @Test
-  void whoeverIsAskedTheLeadersAccountIsTheOneThatOthersAreFittedTo() throws Exception {
+  void theLeadersRecordIsTheReference() throws Exception {
     try (FakeSupervisor leader = telling(String.format(LEADER, "1"), List.of());
         FakeSupervisor voter = telling(VOTER, List.of(leader.port()))) {
       assertThat(explain(voter).out())
@@ -119,7 +119,7 @@ final class ExplainTest {
   }
 
   @Test
-  void anAttemptThatCameToNothingSaysSoFirst() throws Exception {
+  void anAbortedAttemptIsReportedInTheFirstLine() throws Exception {
     String aborted =
         String.format(LEADER, "1")
             .replace("\"switched\"", "\"aborted\"")
@@ -132,7 +132,7 @@ final class ExplainTest {
   }
 
   @Test
-  void jsonHasEveryAccountAndWhoIsSilent() throws Exception {
+  void jsonListsAllRecordsAndUnreachablePeers() throws Exception {
     try (FakeSupervisor leader =
         telling(String.format(LEADER, "1"), List.of(Integer.toString(FreePorts.next())))) {
       JsonNode document = new ObjectMapper().readTree(explain(leader, "--json").out());
@@ -144,7 +144,7 @@ final class ExplainTest {
   }
 
   @Test
-  void whatNobodyRemembersIsARefusal() throws Exception {
+  void anUnknownFailoverIsAnError() throws Exception {
     try (FakeSupervisor nobody = telling(null, List.of())) {
       Outcome outcome = explain(nobody);
       assertThat(outcome.status()).isEqualTo(1);
@@ -172,7 +172,7 @@ final class ExplainTest {
   }
 
   @Test
-  void nothingIsSaidToBeLostOnlyIfThatWasCompared() throws Exception {
+  void zeroLossIsReportedOnlyIfExact() throws Exception {
     String offsets = "\"atLeastBytes\":0,\"formerOffset\":800,\"keptOffset\":800";
     String compared = withLoss("{\"certainty\":\"exact\"," + offsets + "}");
     try (FakeSupervisor supervisor = telling(compared, List.of())) {
@@ -188,7 +188,7 @@ final class ExplainTest {
   }
 
   @Test
-  void whoeverComparedTheVeryEndIsBelieved() throws Exception {
+  void anExactLossIsPreferred() throws Exception {
     String exact =
         withLoss(
             "{\"certainty\":\"exact\",\"atLeastBytes\":55,\"formerOffset\":855,\"keptOffset\":800,"
@@ -204,7 +204,7 @@ final class ExplainTest {
   }
 
   @Test
-  void aRestartThatCostDataIsToldWithoutAFailover() throws Exception {
+  void aRestartWithDataLossIsExplained() throws Exception {
     String restart =
         withLoss("{\"certainty\":\"at-least\",\"atLeastBytes\":870,\"keptOffset\":0}")
             .replace("orders:7", "orders:restart-1dac023d")
@@ -223,7 +223,7 @@ final class ExplainTest {
   }
 
   @Test
-  void noByteIsSpokenOfWhenNoneIsNamed() throws Exception {
+  void noOffsetIsMentionedIfNoneIsKnown() throws Exception {
     try (FakeSupervisor voter = telling(VOTER, List.of())) {
       assertThat(explain(voter).out())
           .contains(

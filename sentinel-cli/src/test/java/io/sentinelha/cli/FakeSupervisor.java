@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Answers like a supervisor that watches one primary called {@code orders}, on a real socket. */
+/** A stub supervisor on a real socket that monitors one master, {@code orders}. */
 final class FakeSupervisor implements AutoCloseable {
 
   /** A master that does not report again after a switchover. */
@@ -85,9 +85,9 @@ final class FakeSupervisor implements AutoCloseable {
   }
 
   /**
-   * What it tells of the past.
+   * The failover history that the stub reports.
    *
-   * @param account of the one failover that it remembers, as JSON; null for none
+   * @param account the record of its one failover, as JSON; null for none
    * @param peers the ports of the others
    * @param failovers what it lists
    */

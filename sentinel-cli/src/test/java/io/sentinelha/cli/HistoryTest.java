@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The list of past failovers: the newest first, and whose figures it shows. */
+/** Tests the order and the output of the history command. */
 final class HistoryTest {
 
   private static final String CRISIS = "2026-01-02T03:04:05.000Z";
@@ -35,7 +35,7 @@ final class HistoryTest {
 
   @Test
   void attemptsOfOneCrisisStayInTheSupervisorsOrder() throws Exception {
-    // The last one was heard of late: by its beginning alone it would be the oldest.
+    // The last attempt was learned late, so its start time alone would make it the oldest.
     Outcome outcome =
         history(
             List.of(
@@ -48,7 +48,7 @@ final class HistoryTest {
   }
 
   @Test
-  void whatOthersChoseCommandsNoTerminal() throws Exception {
+  void controlCharactersAreEscaped() throws Exception {
     Outcome outcome = history(List.of(List.of("id", "\u001b[2Jorders\n:9", "began", CRISIS)));
     assertThat(outcome.out().lines()).hasSize(2);
     assertThat(outcome.out()).contains("\\x1b[2Jorders\\x0a:9").doesNotContain("\u001b");
@@ -69,13 +69,13 @@ final class HistoryTest {
   }
 
   @Test
-  void whatTellsNoTimeIsNoReasonToFail() {
+  void anEntryWithoutATimeIsTolerated() {
     assertThat(merged(List.of(List.of(attempt("a:2", CRISIS), attempt("a:1", "")))))
         .containsExactly("a:2", "a:1");
   }
 
   @Test
-  void nothingRememberedIsSaidAndIsAnEmptyListForPrograms() throws Exception {
+  void anEmptyHistoryPrintsANoteOrAnEmptyJsonList() throws Exception {
     Outcome outcome = history(List.of());
     assertThat(outcome.status()).isZero();
     assertThat(outcome.out()).isEqualToIgnoringNewLines("no failovers on record");

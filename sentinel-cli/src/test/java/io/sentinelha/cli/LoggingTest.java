@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the log goes, and how much of it. */
+/** Tests log levels, the log file and syslog. */
 final class LoggingTest {
 
   private static final Logger log = LoggerFactory.getLogger("sentinel");
@@ -41,7 +41,7 @@ final class LoggingTest {
     "warning, warn",
     "nothing, ''"
   })
-  void aLevelLetsItselfAndWhatIsMoreImportantThrough(String level, String heard) throws Exception {
+  void aLevelIncludesMoreSevereMessages(String level, String heard) throws Exception {
     Logging.configure(Settings.of(folder, "logfile s.log", "loglevel " + level));
     sayEverything();
     assertThat(String.join(" ", said("s.log"))).isEqualTo(heard);
@@ -69,7 +69,7 @@ final class LoggingTest {
   }
 
   @Test
-  void librariesSpeakUpOnlyWhenSomethingIsWrong() throws Exception {
+  void librariesLogOnlyWarningsAndErrors() throws Exception {
     Logging.configure(Settings.of(folder, "logfile s.log", "loglevel debug"));
     LoggerFactory.getLogger("io.lettuce").info("chatter");
     LoggerFactory.getLogger("io.lettuce").warn("trouble");
@@ -87,7 +87,7 @@ final class LoggingTest {
   }
 
   @Test
-  void whatIsInTheFileStaysAndAThreadThatIsInterruptedIsHeard() throws Exception {
+  void theFileIsAppendedToEvenByAnInterruptedThread() throws Exception {
     Files.writeString(folder.resolve("s.log"), "1:X old line * kept\n");
     Logging.configure(Settings.of(folder, "logfile s.log"));
     Thread.currentThread().interrupt();
@@ -107,7 +107,7 @@ final class LoggingTest {
 
   @Test
   @NeedsLinux
-  void syslogHearsTheSameInItsOwnForm() throws Exception {
+  void syslogGetsTheSameMessagesInItsFormat() throws Exception {
     String socket = folder.resolve("log").toString();
     try (DatagramReceiver syslog = DatagramReceiver.at(socket)) {
       Logging.configure(
@@ -146,7 +146,7 @@ final class LoggingTest {
         .startsWith("syslog-enabled: nothing listens at " + folder.resolve("none"));
   }
 
-  /** The texts of the lines, without what stands before. */
+  /** Returns the log messages without their prefixes. */
   private List<String> said(String file) throws Exception {
     return Files.readAllLines(folder.resolve(file)).stream()
         .map(line -> line.replaceFirst("^.*? [.\\-*#] ", ""))

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 
-/** What a command line came to. */
+/** The exit status and output of a command line that was run in this JVM. */
 record Outcome(int status, String out, String err) {
 
   static Outcome of(String... args) {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pid file is there while the process is, and never in its way. */
+/** Tests that the pid file is written and deleted, and that a failure is not fatal. */
 final class PidFileTest {
 
   @TempDir private Path folder;
@@ -29,7 +29,7 @@ final class PidFileTest {
   }
 
   @Test
-  void oneThatCannotBeWrittenIsNotTheEnd() throws Exception {
+  void aWriteFailureIsNotFatal() throws Exception {
     try (PidFile none = PidFile.write(Settings.of(folder, "pidfile missing/x.pid").daemon())) {
       assertThat(none.path()).isEmpty();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Questions to a supervisor, asked over real sockets. */
+/** Tests client commands against a stub supervisor. */
 final class QueryTest {
 
   private FakeSupervisor supervisor;
@@ -79,7 +79,7 @@ final class QueryTest {
   }
 
   @Test
-  void allMastersAreForetoldUnlessOneIsNamed() throws Exception {
+  void whatIfCoversAllMastersUnlessOneIsNamed() throws Exception {
     Outcome outcome = ask("what-if", "--json");
     JsonNode document = new ObjectMapper().readTree(outcome.out());
     assertThat(document.get("kind").asText()).isEqualTo("ForecastList");
@@ -187,7 +187,7 @@ final class QueryTest {
     "explain -p 65536, 65536",
     "replicas orders -p -1, -1"
   })
-  void aPortThatIsNoneIsWrongUsage(String line, String port) {
+  void anInvalidPortIsAUsageError(String line, String port) {
     Outcome outcome = Outcome.of(line.split(" "));
     assertThat(outcome.status()).isEqualTo(2);
     assertThat(outcome.err())
@@ -202,7 +202,7 @@ final class QueryTest {
   }
 
   @Test
-  void whoIsNotLetInIsToldSo() throws Exception {
+  void anAuthenticationFailureIsReported() throws Exception {
     try (FakeSupervisor guarded = FakeSupervisor.start("secret", FakeSupervisor.NO_PAST)) {
       String port = guarded.port();
       Outcome without = Outcome.of("masters", "-p", port);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.KeyValuePair;
 
-/** Lines are those of Redis, character by character: programs take them apart. */
+/** Checks that log lines have exactly the format of Redis, since tools parse them. */
 final class RedisLogLayoutTest {
 
   private static final long PID = ProcessHandle.current().pid();
@@ -28,7 +28,7 @@ final class RedisLogLayoutTest {
     LoggingEvent event = event(Level.WARN, "+sdown master orders 127.0.0.1 6379");
     assertThat(line(event))
         .isEqualTo(PID + ":X 07 Mar 2026 04:05:06.089 # +sdown master orders 127.0.0.1 6379\n")
-        // What a real one wrote, apart from numbers.
+        // A line from Redis Sentinel, apart from the numbers.
         .matches("\\d+:X \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d\\.\\d{3} [.\\-*#] .*\n");
   }
 
@@ -39,7 +39,7 @@ final class RedisLogLayoutTest {
   }
 
   @Test
-  void pairsStandBehindTheText() {
+  void keyValuePairsFollowTheMessage() {
     LoggingEvent event = event(Level.INFO, "listening");
     event.setKeyValuePairs(
         List.of(new KeyValuePair("address", "127.0.0.1:1"), new KeyValuePair("tls", false)));

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What systemd hears, on a real socket. */
+/** Tests systemd notifications over a real socket. */
 @NeedsLinux
 final class ServiceManagerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"SYSTEMD", "AUTO"})
-  void systemdHearsOfTheStartAndOfTheEnd(Supervision supervised, @TempDir Path folder)
+  void systemdIsNotifiedOfStartAndStop(Supervision supervised, @TempDir Path folder)
       throws Exception {
     String path = folder.resolve("notify").toString();
     try (DatagramReceiver systemd = DatagramReceiver.at(path)) {
@@ -30,7 +30,7 @@ final class ServiceManagerTest {
   }
 
   @Test
-  void aSocketMayHaveANameThatIsInNoFileSystem() throws Exception {
+  void anAbstractSocketIsSupported() throws Exception {
     String name = "sentinel-ha-test-" + ProcessHandle.current().pid();
     try (DatagramReceiver systemd = DatagramReceiver.at("\0" + name)) {
       ServiceManager.of(Supervision.SYSTEMD, "@" + name).stopping();
@@ -40,7 +40,8 @@ final class ServiceManagerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NO", "UPSTART"})
-  void nobodyIsToldUnlessItIsWanted(Supervision supervised, @TempDir Path folder) throws Exception {
+  void nothingIsSentUnlessSupervisedIsSet(Supervision supervised, @TempDir Path folder)
+      throws Exception {
     String path = folder.resolve("notify").toString();
     try (DatagramReceiver systemd = DatagramReceiver.at(path)) {
       ServiceManager.of(supervised, path).ready("unheard");

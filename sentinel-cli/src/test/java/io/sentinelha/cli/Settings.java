@@ -10,12 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What lines of a configuration come to. */
+/** Parses configuration lines into settings for tests. */
 final class Settings {
 
   private Settings() {}
 
-  /** With {@code dir} in this folder. */
+  /** Sets {@code dir} to the given directory. */
   static ServerSettings of(Path folder, String... lines) throws IOException, ConfigException {
     Path file = folder.resolve("settings.conf");
     Files.write(file, List.of("dir " + folder, String.join("\n", lines)));

@@ -1,6 +1,4 @@
-/**
- * Tests of the command line: in this process where that is enough, as a process where it is not.
- */
+/** Tests of the command line, in this JVM where possible and otherwise as a child process. */
 @NullMarked
 package io.sentinelha.cli;
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What is counted when several write. */
+/** Tests the statistics over several writers. */
 final class CrewTest {
 
   private static final long MILLI = 1_000_000;
@@ -33,7 +33,7 @@ final class CrewTest {
   }
 
   @Test
-  void errorsOfAllAreSummedByWhatWasSaid() {
+  void errorsAreSummedByMessage() {
     Map<String, Long> sum =
         Crew.sum(List.of(Map.of("READONLY", 2L), Map.of(), Map.of("READONLY", 1L, "reset", 4L)));
 

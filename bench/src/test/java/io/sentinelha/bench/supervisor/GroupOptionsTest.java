@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** The options that say which groups are measured, and what they are told. */
+/** Tests the options of the group benchmarks. */
 final class GroupOptionsTest {
 
   private static final List<String> REDIS = List.of("redis-server", "{conf}", "--sentinel");
@@ -66,7 +66,7 @@ final class GroupOptionsTest {
   }
 
   @Test
-  void redisSentinelIsToldWhatItKnows() {
+  void redisSentinelAlwaysGetsFailover() {
     PlannedFailover planned = parse(new PlannedFailover(), "--command", "switchover");
 
     assertThat(planned.command(Contender.OURS)).isEqualTo("SENTINEL SWITCHOVER");
@@ -74,7 +74,7 @@ final class GroupOptionsTest {
   }
 
   @Test
-  void anUnknownCommandIsToldFromARefusal() {
+  void anUnknownCommandIsDistinguishedFromARejection() {
     assertThat(PlannedFailover.isUnknown("ERR unknown subcommand 'SWITCHOVER'.")).isTrue();
     assertThat(PlannedFailover.isUnknown("NOGOODSLAVE No suitable replica to promote")).isFalse();
   }
