@@ -76,7 +76,7 @@ final class ApiTest {
           """
       primary?node=127.0.0.1:6379 | 200 master
       primary?node=127.0.0.1:6380 | 503 the master is 127.0.0.1:6379
-      replica?node=127.0.0.1:6379 | 503 it is no replica
+      replica?node=127.0.0.1:6379 | 503 it is not a replica
       replica?node=127.0.0.1:6381 | 503 it is down
       replica?node=127.0.0.1:6380&lag=100 | 200 replica
       replica?node=127.0.0.1:6380&lag=99  | 503 it lags by 100 bytes

@@ -81,7 +81,7 @@ final class AllDownTest {
         String reason =
             RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
                 .getOrDefault("failover-paused-reason", "");
-        if (reason.contains("all were down")) {
+        if (reason.contains("all nodes were down")) {
           return true;
         }
       }

@@ -102,7 +102,7 @@ final class NightShiftTest {
 
       assertThat(order.toString()).contains("cannot be made a replica", "has not confirmed");
       assertThat(order.status()).isEqualTo(6);
-      expect("status", 6, "a former master would still take writes");
+      expect("status", 6, "if it is a former master, it still accepts writes");
     }
   }
 

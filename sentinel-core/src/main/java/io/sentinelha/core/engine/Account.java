@@ -73,14 +73,14 @@ public record Account(
 
   /** Why the recording supervisor considered a failover necessary. */
   public enum Cause {
-    SILENCE("no valid answer to pings"),
+    SILENCE("no valid reply to PING"),
     REFUSED("connections refused or reset"),
     ACTS_AS_REPLICA("reports that it is a replica"),
-    RESTART_TOO_LONG("restarted and did not come up in time"),
+    RESTART_TOO_LONG("restarted and did not become ready in time"),
     CAME_BACK_EMPTY("came back without its data, which the replicas still have"),
-    ORDERED("ordered by an operator"),
-    UNSEEN("not seen by this supervisor itself"),
-    WENT_BACK("restarted, and came back without data that it had"),
+    ORDERED("requested by an operator"),
+    UNSEEN("not observed by this supervisor"),
+    WENT_BACK("restarted and lost data"),
     NO_TERM("the master of a lossless group needs a new term"),
     ISOLATED("refuses writes, because none of its healthy replicas can replicate from it");
 
@@ -231,9 +231,9 @@ public record Account(
 
     public enum Source {
       NOTHING("the former master never reported an offset"),
-      LAST_REPORT("the former master's last report before the promotion"),
-      OTHER_REPLICA("a replica that had come further than the former master's last report"),
-      REPORT_AFTERWARDS("the former master's own report after the promotion");
+      LAST_REPORT("the former master's last INFO before the promotion"),
+      OTHER_REPLICA("a replica that was ahead of the former master's last INFO"),
+      REPORT_AFTERWARDS("the former master's INFO after the promotion");
 
       private final String text;
 

@@ -33,7 +33,7 @@ public record QuorumCheck(
     if (quorum && majority) {
       return "PAUSED "
           + count
-          + "No failover begins by itself: "
+          + "Automatic failover is blocked: "
           + restraint.orElseThrow().reason();
     }
     List<String> missing = new ArrayList<>();

@@ -10,7 +10,8 @@ public record Restraint(long until, String reason) {
 
   /** Lasts as long as the condition holds; {@code until} keeps moving. */
   public static final String LOGIN_REFUSED =
-      "the master runs and a replica follows it, but it refuses the supervisors' login";
+      "the master is running and has a connected replica, but it refuses the"
+          + " supervisors' login";
 
   /** Ends before {@code until} if the writes stop. */
   public static final String REPLICAS_RECEIVE_WRITES =

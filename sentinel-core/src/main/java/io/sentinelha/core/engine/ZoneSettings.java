@@ -92,7 +92,8 @@ public record ZoneSettings(
    */
   public static String checkZone(String text) {
     if (!text.isEmpty() && !TextRule.isId(text)) {
-      throw new IllegalArgumentException("must name a zone without blanks, commas and controls");
+      throw new IllegalArgumentException(
+          "must name a zone without spaces, commas or control characters");
     }
     return text;
   }

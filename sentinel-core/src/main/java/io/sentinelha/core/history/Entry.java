@@ -49,16 +49,17 @@ record Entry(
    */
   static Entry old(ObjectNode json) throws IOException {
     if (!json.path("id").isTextual() || !json.path("primary").isTextual()) {
-      throw new IOException("an account in it has no id");
+      throw new IOException("a failover record has no id or no master name");
     }
     JsonNode timeline = json.path("timeline");
     if (!timeline.isMissingNode() && !timeline.isArray()) {
-      throw new IOException("the account " + json.path("id").asText() + " in it has no timeline");
+      throw new IOException(
+          "the failover record " + json.path("id").asText() + " has an invalid timeline");
     }
     boolean interrupted = json.path("outcome").asText().equals(UNDER_WAY);
     if (interrupted) {
       json.put("outcome", "interrupted");
-      json.put("reason", "this supervisor ended before it was over");
+      json.put("reason", "this supervisor stopped before the failover ended");
     }
     return new Entry(
         json.path("id").asText(),

@@ -98,11 +98,11 @@ public final class FailoverHistory implements AutoCloseable {
     try {
       JsonNode accounts = new ObjectMapper().readTree(content).path(ACCOUNTS);
       if (!accounts.isArray()) {
-        throw new IOException("it is no list of accounts");
+        throw new IOException("the file has no list of failover records");
       }
       for (JsonNode account : accounts) {
         if (!(account instanceof ObjectNode object)) {
-          throw new IOException("what should be an account in it is none");
+          throw new IOException("a failover record is not a JSON object");
         }
         entries.add(Entry.old(FirstForm.renewed(object)));
       }

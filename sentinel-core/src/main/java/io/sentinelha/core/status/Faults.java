@@ -61,8 +61,8 @@ final class Faults {
       found.add(
           Finding.warning(
               "repointing",
-              "replicas are being pointed at the new master",
-              "wait; one that copies everything takes as long as that"));
+              "replicas are being reconfigured for the new master",
+              "wait; a replica that needs a full sync takes longer"));
     } else if (primary.node().isDown()) {
       found.add(outage().from(primary.node().downSince()));
     } else {
@@ -103,8 +103,9 @@ final class Faults {
                     "the master confirms no write: it came back without data that "
                         + line.substring(AWAITS.length())
                         + " had",
-                    "bring that replica back; if it is not listed here, say REPLICAOF NO ONE there and"
-                        + " watch it instead. REPLICAOF NO ONE on the master gives those data up"));
+                    "start that replica; if it is not listed here, run REPLICAOF NO ONE on it and"
+                        + " monitor it instead. To give up the missing data, run REPLICAOF NO ONE on the"
+                        + " master"));
   }
 
   private boolean isReplaced() {
@@ -136,7 +137,7 @@ final class Faults {
       return Optional.of(
           Finding.critical(
               "no-majority",
-              usable + "which is no majority",
+              usable + "which is not a majority",
               "start the missing supervisors; without them only 'sentinel failover' promotes a replica"));
     }
     if (!quorum.quorum()) {
@@ -153,8 +154,9 @@ final class Faults {
       return Optional.of(
           Finding.critical(
               "no-replica",
-              "it runs but refuses the supervisors, and no replica is fit",
-              "correct auth-pass or the cause that the log names"));
+              "the master is running but rejects the supervisors' commands, and no replica"
+                  + " is eligible",
+              "correct auth-pass, or the error shown in the supervisor's log"));
     }
     if (primary.promotable() == 0) {
       return Optional.of(
@@ -162,13 +164,13 @@ final class Faults {
               ? Finding.critical(
                   "no-replica",
                   "no replica is known",
-                  "add a replica; supervisors learn of it from the master")
+                  "add a replica; the supervisors discover it through the master")
               : Finding.critical(
                   "no-replica",
-                  "no replica is fit" + exclusions(),
-                  "make one eligible; 'sentinel what-if --master "
+                  "no replica is eligible" + exclusions(),
+                  "repair a replica; 'sentinel what-if --master "
                       + primary.name()
-                      + "' lists each with its reason"));
+                      + "' shows why each is ineligible"));
     }
     return LosslessFindings.obstacle(primary)
         .or(() -> primary.restraint().filter(r -> r.until() > now).map(this::heldBack));
@@ -187,7 +189,9 @@ final class Faults {
       return Finding.warning(
           "paused",
           restraint.reason(),
-          "give them its password: sentinel set --all " + primary.name() + " auth-pass PASSWORD");
+          "set the master's password: sentinel set --all "
+              + primary.name()
+              + " auth-pass PASSWORD");
     }
     long seconds = (restraint.until() - now) / 1_000;
     if (restraint.reason().equals(Restraint.REPLICAS_RECEIVE_WRITES)) {
@@ -200,7 +204,7 @@ final class Faults {
     }
     return Finding.warning(
         "paused",
-        "held back for another " + seconds + " s (" + restraint.reason() + ")",
+        "blocked for another " + seconds + " s (" + restraint.reason() + ")",
         "wait; 'sentinel resume' ends a pause, 'sentinel failover' promotes a replica now");
   }
 
@@ -250,8 +254,10 @@ final class Faults {
       found.add(
           Finding.warning(
                   "replica-down",
-                  at + " runs but refuses the supervisors; a former master would still take writes",
-                  "correct auth-pass or the cause that the log names, or stop that server")
+                  at
+                      + " is running but rejects the supervisors' commands; if it is a former master,"
+                      + " it still accepts writes",
+                  "correct auth-pass, or the error shown in the supervisor's log, or stop that server")
               .about(at)
               .from(replica.downSince()));
     } else if (replica.isDown()) {
@@ -266,8 +272,9 @@ final class Faults {
       found.add(
           Finding.warning(
                   "second-master",
-                  at + " says that it is a master too",
-                  "it is made a replica within seconds, or when a pause ends, and what is written there is lost; to keep it out: "
+                  at + " also reports the master role",
+                  "stop writing to it: within seconds, or when a pause ends, it becomes a"
+                      + " replica and loses those writes. To keep it out of the group: "
                       + removeReplica(at))
               .about(at)
               .from(replica.reportedRoleSince()));
@@ -284,7 +291,8 @@ final class Faults {
                           .exclusion()
                           .map(why -> ", and cannot be promoted: " + why)
                           .orElse(""),
-                  "unless it is copying the data, see its log: masterauth, network, output buffer limit")
+                  "unless a full sync is running, check its log for a wrong masterauth, a"
+                      + " network fault or an exceeded output buffer limit")
               .about(at)
               .from(since));
     }

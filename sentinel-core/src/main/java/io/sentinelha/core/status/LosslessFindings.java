@@ -37,7 +37,7 @@ final class LosslessFindings {
                     "the master confirms no write until a view change has confirmed it",
                     "start the servers and supervisors that are down; 'sentinel failover "
                         + primary.name()
-                        + "' goes on without those servers, and may lose writes"));
+                        + "' proceeds without those servers, and may lose writes"));
   }
 
   /** Present if the replicas that are up would be too few for a view change without the master. */

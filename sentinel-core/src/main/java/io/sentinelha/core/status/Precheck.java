@@ -103,7 +103,11 @@ public final class Precheck {
               + writer.rdbVersion()
               + (writer.isKnown() ? "" : " or later")
               + ": a full sync can leave it empty",
-          "run " + writer + " on " + node.address + " too; 'sentinel doctor' gives the order");
+          "run "
+              + writer
+              + " on "
+              + node.address
+              + " too; 'sentinel doctor' shows the upgrade order");
     }
   }
 
@@ -192,9 +196,9 @@ public final class Precheck {
       } else if (then == null || !then.isEnabled()) {
         blocking.add("'" + name + "' is missing or disabled");
       } else if (!then.acceptsLoginsOf(now)) {
-        blocking.add("'" + name + "' has other passwords");
+        blocking.add("'" + name + "' has different passwords");
       } else if (!then.hasPatternsOf(now) || (isSameSeries && !then.hasCommandsOf(now))) {
-        blocking.add("'" + name + "' has other permissions");
+        blocking.add("'" + name + "' has different permissions");
       } else if (!now.acceptsLoginsOf(then)) {
         harmless.add("'" + name + "' has an additional password");
       }

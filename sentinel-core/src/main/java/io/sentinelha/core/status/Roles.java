@@ -40,7 +40,7 @@ public final class Roles {
     Optional<NodeView> found =
         primary.replicas().stream().filter(r -> is(r.address(), node)).findFirst();
     if (found.isEmpty() || is(primary.address(), node)) {
-      return Optional.of("it is no replica of this master");
+      return Optional.of("it is not a replica of this master");
     }
     NodeView replica = found.get();
     if (replica.isDown() || replica.isLoading() || !follows(primary, replica)) {

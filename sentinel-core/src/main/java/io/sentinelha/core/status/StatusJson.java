@@ -59,19 +59,21 @@ public final class StatusJson {
           Finding.warning(
               "unsaved",
               "cannot save its state, so it does not vote",
-              "make room on its disk, or mend the rights; its log names the file"));
+              "free disk space or fix the file permissions; its log names the file"));
     }
-    String moreTime = "give it processor time and memory that is not swapped";
+    String moreTime = "give the process enough CPU time, and keep it from being swapped out";
     if (view.tiltSince() >= 0) {
       found.add(
           Finding.warning(
-                  "tilt", "was held up for seconds and starts nothing for a while (tilt)", moreTime)
+                  "tilt",
+                  "is in tilt mode after a stall of seconds, and starts no failover until that ends",
+                  moreTime)
               .from(view.tiltSince()));
     } else if (view.tilts() > 0) {
       found.add(
           Finding.advice(
               "tilted",
-              "has been held up for seconds since it started (tilts: " + view.tilts() + ")",
+              "has stalled for seconds since it started (tilts: " + view.tilts() + ")",
               moreTime));
     }
     return found;

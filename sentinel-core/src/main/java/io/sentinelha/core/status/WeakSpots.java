@@ -31,8 +31,8 @@ final class WeakSpots {
       found.add(
           Finding.advice(
               "few-supervisors",
-              "with fewer than three supervisors, the loss of one ends all failovers",
-              "run three, on three machines"));
+              "with fewer than three supervisors, losing one disables automatic failover",
+              "run three supervisors on three machines"));
     } else if (quorum > Ballot.majority(voters)) {
       found.add(
           Finding.advice(
@@ -41,13 +41,13 @@ final class WeakSpots {
                   + quorum
                   + " is above the majority of "
                   + voters
-                  + " supervisors: fewer of them may fail",
+                  + " supervisors, so fewer supervisor failures are tolerated",
               toMajority));
     } else if (quorum == 1) {
       found.add(
           Finding.advice(
               "quorum-low",
-              "with quorum 1, one supervisor with a bad network fails a healthy master over",
+              "with quorum 1, one supervisor with a bad network can fail over a healthy master",
               toMajority));
     }
   }
@@ -68,8 +68,10 @@ final class WeakSpots {
       found.add(
           Finding.advice(
               "priority-0-confirms",
-              "a replica of priority 0 confirms writes: if it alone has the last, nobody is promoted",
-              "CONFIG SET replica-priority 1000 on it: with lossless the data decide first"));
+              "a replica of priority 0 confirms writes: if it alone has the last write,"
+                  + " nobody is promoted",
+              "CONFIG SET replica-priority 1000 on it; with lossless, the offset outranks"
+                  + " the priority"));
     }
     boolean priorityDecides = !primary.settings().offsetFirst() && !primary.settings().isLossless();
     if (priorityDecides && eligible.stream().map(NodeView::priority).distinct().count() > 1) {
@@ -101,7 +103,7 @@ final class WeakSpots {
         found.add(
             Finding.advice(
                 "no-guard",
-                "a master that is cut off goes on taking writes, which are lost",
+                "a partitioned master keeps accepting writes, which a failover then discards",
                 "sentinel set --all " + primary.name() + " write-safety guarded"));
       }
       return;
@@ -121,7 +123,7 @@ final class WeakSpots {
       found.add(
           Finding.advice(
               "guard-window",
-              "a master that is cut off takes writes for "
+              "a partitioned master accepts writes for "
                   + guard.maxLagSeconds()
                   + " s, but is replaced after "
                   + downAfter

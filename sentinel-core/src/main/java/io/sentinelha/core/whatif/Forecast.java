@@ -117,10 +117,11 @@ public record Forecast(
       case NO_LEADER -> no + votes + " of " + voters + " votes, " + needed + " are needed";
       case UNSAVED -> no + "this supervisor cannot save its state, so it does not vote";
       case NO_GOOD_REPLICA ->
-          no + (replicas.isEmpty() ? "no replica is known" : "no replica is fit");
+          no + (replicas.isEmpty() ? "no replica is known" : "no replica is eligible");
       case UNSAFE -> no + "no replica could prove that it has every acknowledged write";
-      case NOT_IN_TIME -> no + "it would not be done within the failover timeout";
-      case PAUSED -> no + "failovers are held back (SENTINEL MASTER shows why and how long)";
+      case NOT_IN_TIME -> no + "it would not finish within failover-timeout";
+      case PAUSED ->
+          no + "automatic failover is blocked ('sentinel status' shows why and for how long)";
       case UNDER_WAY -> "is being failed over now";
       case MASTER_STAYS -> "would stay the master";
       case WRITES_REFUSED ->

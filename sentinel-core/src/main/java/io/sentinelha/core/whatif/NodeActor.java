@@ -224,7 +224,7 @@ final class NodeActor implements Actor {
     if (request instanceof Request.KillScript) {
       return Optional.of(new Event.KillScriptAnswered(send.link(), send.attempt()));
     }
-    throw new AssertionError("a replica is never asked " + request);
+    throw new AssertionError("unexpected request to a replica: " + request);
   }
 
   /** Returns false unless it is a request of the lossless protocol. */

@@ -53,6 +53,6 @@ record PeerActor(boolean isAlive, boolean abstains) implements Actor {
               abstains ? NOBODY : question.candidate().orElse(NOBODY),
               question.candidate().isPresent() && !abstains ? question.epoch() : 0));
     }
-    throw new AssertionError("a supervisor is never asked " + send.request());
+    throw new AssertionError("unexpected request to a peer: " + send.request());
   }
 }

@@ -126,7 +126,7 @@ public final class WhatIf {
       Optional<Epoch> candidacy,
       long now) {
     if (!view.isVoter(peer.runId())) {
-      return new Witness(peer.runId(), peer.address(), false, false, "no member of the cluster");
+      return new Witness(peer.runId(), peer.address(), false, false, "not a member of the cluster");
     }
     boolean agrees = after != null && after.saysPrimaryIsDown();
     boolean votes =
@@ -139,7 +139,9 @@ public final class WhatIf {
 
   private static String describe(PeerView peer, boolean agrees, long now) {
     if (agrees) {
-      return peer.abstains() ? "cannot vote: it cannot save, or is in tilt" : "would agree";
+      return peer.abstains()
+          ? "cannot vote: it cannot save its state, or is in tilt mode"
+          : "would agree";
     }
     if (peer.isDown()) {
       return "unreachable: down for " + (now - peer.downSince()) + " ms";
@@ -181,10 +183,10 @@ public final class WhatIf {
             ? "down, for " + (now - replica.downSince()) + " ms"
             : "down by then: silent for " + (now - replica.link().lastValidReply()) + " ms";
     return reason
-        .replaceFirst("report \\d+ ms old", "report " + (now - replica.infoAt()) + " ms old")
+        .replaceFirst("INFO \\d+ ms old", "INFO " + (now - replica.infoAt()) + " ms old")
         .replaceFirst("too old: \\d+ ms", "too old: " + (now - replica.infoAt()) + " ms")
         .replaceFirst(
-            "answer \\d+ ms ago", "answer " + (now - replica.link().lastValidReply()) + " ms ago")
+            "reply \\d+ ms ago", "reply " + (now - replica.link().lastValidReply()) + " ms ago")
         .replaceFirst("down, for \\d+ ms", down);
   }
 }

@@ -42,7 +42,7 @@ final class ZoneSettingsTest {
         "node-zones | db:1=a, | HOST:PORT=ZONE",
         "node-zones | db:1=a,db:1=b | only once",
         "failback-node | db:0 | HOST:PORT",
-        "failback-zone | a b | without blanks",
+        "failback-zone | a b | without spaces",
         "failback-after | 60 | 1000 to",
         "failback-after | 9999999999 | 1000 to",
       })

@@ -132,7 +132,7 @@ final class AccountTest {
 
     Account told = leaders(world);
     assertThat(told.outcome()).isEqualTo(Outcome.ABORTED);
-    assertThat(told.reason()).isEqualTo("no replica is fit to be promoted");
+    assertThat(told.reason()).isEqualTo("no replica is eligible for promotion");
     assertThat(told.verdicts())
         .hasSize(2)
         .allMatch(v -> v.judgement() == Judgement.EXCLUDED)

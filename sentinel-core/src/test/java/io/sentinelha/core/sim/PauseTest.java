@@ -113,7 +113,7 @@ final class PauseTest {
     assertThat(replies)
         .containsExactly(
             new Reply.Told(
-                "Paused at 2 of 3 supervisors; the others hear of it when they can be reached"));
+                "Paused at 2 of 3 supervisors; the others follow when they are reachable"));
     world.supervisor(3).restart();
     world.until("it knows of the pause", () -> isPaused(world, 3), 10_000);
 

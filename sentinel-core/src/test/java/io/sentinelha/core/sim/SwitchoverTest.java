@@ -120,7 +120,7 @@ final class SwitchoverTest {
     world.run(4_000);
 
     assertThat(replies).hasSize(1);
-    assertThat(replies.get(0)).asString().contains("ABORTED", "writes go on as before");
+    assertThat(replies.get(0)).asString().contains("ABORTED", "the master still accepts writes");
     assertThat(primaries(world)).containsExactly(world.data(1));
     assertThat(longestPause).isLessThan(100);
   }
@@ -158,7 +158,7 @@ final class SwitchoverTest {
     world.supervisor(1).ask(id -> new Event.Remove(id, PRIMARY), reply -> {});
     world.run(3_000);
     assertThat(replies).hasSize(1);
-    assertThat(replies.get(0).toString()).contains("not watched any more");
+    assertThat(replies.get(0).toString()).contains("no longer monitored");
   }
 
   /** The leader is still reconfiguring replicas when the others replace the new master. */

@@ -330,7 +330,7 @@ final class WhatIfTest {
           .endsWith(
               replica.isDown()
                   ? "for " + (now - replica.downSince()) + " ms"
-                  : "report " + (now - replica.infoAt()) + " ms old");
+                  : "INFO " + (now - replica.infoAt()) + " ms old");
     }
   }
 

@@ -172,10 +172,10 @@ final class PrecheckTest {
   @CsvSource({
     "app on #H ~a:* -@all +set +get, 7.0.15, '', false",
     "app off #H ~a:* -@all +get +set, 7.0.15, is missing or disabled, true",
-    "app on #00 ~a:* -@all +get +set, 7.0.15, has other passwords, true",
+    "app on #00 ~a:* -@all +get +set, 7.0.15, has different passwords, true",
     "app on #H #00 ~a:* -@all +get +set, 7.0.15, has an additional password, false",
-    "app on #H ~a:* -@all +get, 7.0.15, has other permissions, true",
-    "app on #H ~b:* -@all +get +set, 7.2.4, has other permissions, true",
+    "app on #H ~a:* -@all +get, 7.0.15, has different permissions, true",
+    "app on #H ~b:* -@all +get +set, 7.2.4, has different permissions, true",
     "app on sanitize-payload #H ~a:* -@all +@string, 7.2.4, '', false",
     "app on #H ~a:* -@all +get +set; more on nopass, 7.0.15, is enabled only on the replica, false"
   })

@@ -127,7 +127,7 @@ public final class FailoverRecorder implements FailoverObserver {
     if (crisis.isQuiet()) {
       return; // The master's recovery was already recorded.
     }
-    crisis(What.NOT_AGREED, "", "too few agree that it is down");
+    crisis(What.NOT_AGREED, "", "the quorum no longer agrees that it is down");
   }
 
   @Override
@@ -177,14 +177,15 @@ public final class FailoverRecorder implements FailoverObserver {
   public void stoodAgain(Epoch in) {
     epoch = in;
     votes.clear();
-    note(What.NEW_EPOCH, ctx.myId, "the group is in a later epoch: stands in epoch " + in);
+    note(
+        What.NEW_EPOCH, ctx.myId, "a newer epoch has begun: the election continues in epoch " + in);
     ownVote(ctx.myId);
   }
 
   @Override
   public void voted(String candidate, Epoch in) {
     if (!primary.isIdle()) {
-      note(What.VOTED, candidate, "epoch " + in + ", while this failover goes on");
+      note(What.VOTED, candidate, "epoch " + in + ", while this failover continues");
       return;
     }
     begin(in);
@@ -219,7 +220,7 @@ public final class FailoverRecorder implements FailoverObserver {
     standing = Standing.LEADER;
     leader = Optional.of(ctx.myId);
     boolean isAlone = trigger.isPresent() && !primary.needsVotesWhenOrdered();
-    note(What.ELECTED, ctx.myId, isAlone ? "ordered: no votes needed" : tally(ctx.myId));
+    note(What.ELECTED, ctx.myId, isAlone ? "forced: no votes needed" : tally(ctx.myId));
     handOut();
   }
 
@@ -282,7 +283,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void saved() {
-    note(What.SAVED, "", "the new configuration is on disk and is told to everybody");
+    note(What.SAVED, "", "the new configuration is saved and is being announced");
     handOut();
   }
 
@@ -293,7 +294,7 @@ public final class FailoverRecorder implements FailoverObserver {
 
   @Override
   public void timeIsUp() {
-    note(What.TIME_IS_UP, "", "the rest is told without waiting for it");
+    note(What.TIME_IS_UP, "", "the remaining replicas are reconfigured without waiting");
   }
 
   @Override
@@ -316,7 +317,7 @@ public final class FailoverRecorder implements FailoverObserver {
     }
     to = Optional.of(where);
     leader = leader.or(() -> votes.winner(needed()));
-    note(What.SWITCHED, where, "told by " + teller.runId);
+    note(What.SWITCHED, where, "announced by " + teller.runId);
     finish(Outcome.SWITCHED, "");
   }
 
@@ -361,7 +362,7 @@ public final class FailoverRecorder implements FailoverObserver {
       reason = "";
       return;
     }
-    aborted("nothing was heard of it until epoch " + in + " took its place");
+    aborted("no result was announced before epoch " + in + " began");
     epoch = in;
     open = true;
     trigger = Optional.empty();

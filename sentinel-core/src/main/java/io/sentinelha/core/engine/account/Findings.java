@@ -19,8 +19,8 @@ final class Findings {
     if (cause == Cause.SILENCE && node.link.isLockedOut()) {
       return "it has answered NOAUTH for "
           + (now - link.lastValidReply())
-          + " ms: auth-pass is missing or wrong. It runs, and goes on taking writes from"
-          + " clients that are logged in";
+          + " ms: auth-pass is missing or wrong. It is running and still accepts writes"
+          + " from authenticated clients";
     }
     return switch (cause) {
       case SILENCE ->

@@ -151,12 +151,12 @@ public final class Election {
       return;
     }
     if (!electing.forced() && !primary.isObjectivelyDown()) {
-      notElected(ctx, primary, "too few still agree that the master is down");
+      notElected(ctx, primary, "the quorum no longer agrees that the master is down");
       return;
     }
     Optional<Restraint> restraint = FailoverInhibitors.of(ctx, primary);
     if (!electing.forced() && restraint.isPresent()) {
-      notElected(ctx, primary, "held back meanwhile: " + restraint.get().reason());
+      notElected(ctx, primary, "automatic failover became blocked: " + restraint.get().reason());
       return;
     }
     if (ctx.currentEpoch.isAfter(electing.epoch()) && somebodyRefuses(primary)) {
@@ -201,7 +201,7 @@ public final class Election {
         primary.candidacy.split(ctx.now);
       }
       case TOO_FEW -> {
-        notElected(ctx, primary, "too few votes came: " + count(ballot));
+        notElected(ctx, primary, "too few votes arrived: " + count(ballot));
         primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
       }
       case OPEN -> giveUpAtDeadline(ctx, primary, electing, deadline);
@@ -245,8 +245,11 @@ public final class Election {
           ctx,
           primary,
           unsaved
-              ? "the own vote could not be saved within " + timeout + " ms"
-              : "not decided within " + timeout + " ms: " + count(electing.ballot()));
+              ? "this supervisor could not save its own vote within " + timeout + " ms"
+              : "the election was not decided within "
+                  + timeout
+                  + " ms: "
+                  + count(electing.ballot()));
       primary.candidacy.failed(ctx, primary.settings.failoverTimeoutMillis());
     }
   }
@@ -254,7 +257,7 @@ public final class Election {
   /** Aborts a running election, whose votes belong to the previous member list. */
   public static void votersChanged(Context ctx, WatchedPrimary primary) {
     if (primary.failover() instanceof Electing) {
-      notElected(ctx, primary, "other supervisors vote from now on");
+      notElected(ctx, primary, "the cluster's member list changed during the election");
     }
     primary.touch();
   }
@@ -306,7 +309,7 @@ public final class Election {
         // A server has only one pause, so lifting it would lift the peer's too. Let it expire.
         primary.endDrain();
       }
-      notElected(ctx, primary, "gave way to another candidate, in epoch " + later);
+      notElected(ctx, primary, "this supervisor voted for another candidate in epoch " + later);
     }
     primary.candidacy.leaveTo(candidate, ctx.now);
   }

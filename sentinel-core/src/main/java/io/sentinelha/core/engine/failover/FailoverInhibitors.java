@@ -29,7 +29,8 @@ public final class FailoverInhibitors {
               "paused by an operator" + (why.isEmpty() ? "" : ": " + why)));
     }
     return isCooling
-        ? Optional.of(new Restraint(rested, "the last failover is younger than failover-cooldown"))
+        ? Optional.of(
+            new Restraint(rested, "failover-cooldown has not passed since the last failover"))
         : Pauses.afterResume(ctx, primary)
             .or(() -> LockedPrimary.kept(ctx, primary))
             .or(() -> LastPrimary.awaited(ctx, primary))

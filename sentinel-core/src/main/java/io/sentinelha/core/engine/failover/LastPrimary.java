@@ -57,7 +57,8 @@ final class LastPrimary {
     return firstBack.isPresent() && ctx.now < until
         ? Optional.of(
             new Restraint(
-                until, "all were down, and the master, which may have newer data, is not back yet"))
+                until,
+                "all nodes were down, and the master, which may have newer data, is not back yet"))
         : Optional.empty();
   }
 

@@ -102,7 +102,7 @@ public final class Pauses {
     if (!primary.pause.lifted() && deadline.due(ctx.now, primary.pause.until())) {
       primary.pause = primary.pause.ended();
       primary.touchDurable();
-      tellOfEnd(ctx, primary, "its time is over");
+      tellOfEnd(ctx, primary, "the pause has expired");
     }
     // A lossless group has its own procedure for a restore, and never gives up confirmed writes.
     if (primary.pause.isActive(ctx.now) && ServerViews.mode(primary) == ServerViews.Mode.NONE) {
@@ -183,12 +183,12 @@ public final class Pauses {
         + " of "
         + ours
         + " supervisors"
-        + (taken < ours ? "; the others hear of it when they can be reached" : "")
+        + (taken < ours ? "; the others follow when they are reachable" : "")
         + (others > 0
             ? "; "
                 + others
-                + " that cannot be told, such as redis-sentinel, can fail over if a majority votes"
-                + " for them"
+                + " that cannot be paused, such as redis-sentinel, can still fail over if a"
+                + " majority votes for them"
             : "");
   }
 }

@@ -171,7 +171,7 @@ public final class PlannedFailover {
     } else if (late || !undisturbed) {
       end(ctx, primary, waiting.from());
       if (primary.failover().switchover().isPresent()) {
-        abort(ctx, primary, "the replica did not get all writes in time");
+        abort(ctx, primary, "the replica did not catch up in time");
       } else if (waiting.must()) {
         ctx.announce(Notices.primary(Level.WARNING, "-failover-abort-master-timeout", primary));
       } else if (primary.isIdle()) {
@@ -234,9 +234,10 @@ public final class PlannedFailover {
 
   /** Replies to the waiting client when the master is removed. */
   public static void cancel(Context ctx, WatchedPrimary primary) {
-    Switchover.failed(ctx, primary, primary.failover().switchover(), "it is not watched any more");
+    Switchover.failed(
+        ctx, primary, primary.failover().switchover(), "the master is no longer monitored");
     if (primary.drain() instanceof Pausing pausing && pausing.requestId() != 0) {
-      refuse(ctx, primary, pausing.requestId(), "it is not watched any more");
+      refuse(ctx, primary, pausing.requestId(), "the master is no longer monitored");
     }
   }
 }

@@ -97,7 +97,7 @@ public final class Promotion {
           ctx,
           primary,
           "-failover-abort-not-elected",
-          "too few still agree that the master is down");
+          "the quorum no longer agrees that the master is down");
       return;
     }
     if (!selecting.forced() && DemotedPrimary.isNamedByMistake(ctx, primary)) {
@@ -167,7 +167,7 @@ public final class Promotion {
    * back, since the group would otherwise have no master.
    */
   private static void giveUp(Context ctx, WatchedPrimary primary) {
-    String why = "no replica is fit to be promoted";
+    String why = "no replica is eligible for promotion";
     if (DemotedPrimary.livesAsReplica(ctx, primary) && DemotedPrimary.belongsToOthers(primary)) {
       Endpoint other = ctx.spoken(primary.node().info().follows().orElseThrow());
       abort(ctx, primary, "-failover-abort-no-good-slave", why + "; it is a replica of " + other);
@@ -175,7 +175,7 @@ public final class Promotion {
           Notices.primary(
               Level.WARNING, "+monitors-slave", primary, " of " + Notices.words(other)));
     } else if (DemotedPrimary.livesAsReplica(ctx, primary)) {
-      restore(ctx, primary, why + "; the master is told to be one again");
+      restore(ctx, primary, why + "; the demoted master is promoted again");
     } else {
       abort(ctx, primary, "-failover-abort-no-good-slave", why);
     }
@@ -200,7 +200,7 @@ public final class Promotion {
           ctx,
           primary,
           "-failover-abort-slave-timeout",
-          "the chosen replica could not be told: no connection to it");
+          "the chosen replica could not be promoted: no connection to it");
     }
   }
 
@@ -326,7 +326,11 @@ public final class Promotion {
     if (primary.failover() instanceof AwaitingPromotion a && a.chosen().link.canSend(1)) {
       Repointing.point(ctx, primary, a.chosen(), primary.node().address);
     }
-    abort(ctx, primary, "-failover-abort-master-timeout", "the pause of writes ended too early");
+    abort(
+        ctx,
+        primary,
+        "-failover-abort-master-timeout",
+        "the pause of writes expired before the promotion was confirmed");
   }
 
   /** The chosen server has sent INFO. Once it confirms the promotion, the failover cannot abort. */

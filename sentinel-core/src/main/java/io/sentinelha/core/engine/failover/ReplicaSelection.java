@@ -53,19 +53,18 @@ public final class ReplicaSelection {
           new Exclusion(
               "no connection to it",
               (r, c) -> !r.link().connected(),
-              (r, c) -> ", last valid answer " + ago(r.link().lastValidReply(), c)),
+              (r, c) -> ", last valid reply " + ago(r.link().lastValidReply(), c)),
           new Exclusion(
-              "no valid answer lately",
+              "no recent valid reply",
               (r, c) -> silence(r, c) > c.longestSilence(),
               (r, c) -> ": " + silence(r, c) + " ms, " + c.longestSilence() + " allowed"),
           exclusion("priority 0: never to be promoted", (r, c) -> r.info().priority() == 0),
-          exclusion("reading its data from disk", (r, c) -> r.info().isLoading()),
+          exclusion("loading its data from disk", (r, c) -> r.info().isLoading()),
           exclusion("its address leads to the master itself", (r, c) -> r.isAlias()),
           exclusion(
-              "in cluster mode, where no server can be told whom to follow",
-              (r, c) -> r.info().isInCluster()),
+              "in cluster mode, which does not allow REPLICAOF", (r, c) -> r.info().isInCluster()),
           new Exclusion(
-              "its last report is too old",
+              "its last INFO is too old",
               (r, c) -> Times.passed(c.now(), r.info().receivedAt(), c.oldestInfo() + 1),
               (r, c) ->
                   ": " + ago(r.info().receivedAt(), c) + ", " + c.oldestInfo() + " ms allowed"),
@@ -75,7 +74,7 @@ public final class ReplicaSelection {
                   !c.members().isEmpty()
                       && !c.members().contains(r.info().report().map(Report::id).orElse(""))),
           byData(
-              "without its master for too long",
+              "disconnected from its master for too long",
               (r, c) -> r.info().linkDownMillis() > c.longestWithoutLink(),
               (r, c) ->
                   ": "
@@ -87,7 +86,7 @@ public final class ReplicaSelection {
               "never synchronised, and its data is not this master's",
               ReplicaData::isForeign,
               (r, c) ->
-                  ": it has stream "
+                  ": its replication ID is "
                       + brief(r.stream().orElse(""))
                       + ", the master's is "
                       + brief(c.lineage().map(History::id).orElse(""))),
@@ -249,14 +248,14 @@ public final class ReplicaSelection {
         + r.info().priority()
         + ", offset "
         + r.offset()
-        + ", report "
+        + ", INFO "
         + (c.now() - r.info().receivedAt())
         + " ms old";
   }
 
   private static String data(NodeReport r, SelectionContext c) {
     if (r.info().isIncomplete()) {
-      return "lacks what a command of the master did that it cannot run";
+      return "incomplete: it skipped a command from the master that it cannot run";
     }
     return c.byRank() ? "rank " + r.rank() : ReplicaData.certainty(r, c).text;
   }

@@ -25,7 +25,8 @@ final class StockPromotion {
     if (mayRestore
         && DemotedPrimary.followsNobody(primary, primary.node())
         && DemotedPrimary.livesAsReplica(ctx, primary)) {
-      Promotion.restore(ctx, primary, "the master still has its data, and is told to be one again");
+      Promotion.restore(
+          ctx, primary, "the demoted master still has its data and is promoted again");
       return;
     }
     SelectionContext selection = Situation.of(ctx, primary);

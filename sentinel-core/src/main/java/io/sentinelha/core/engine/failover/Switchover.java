@@ -45,7 +45,7 @@ public final class Switchover {
   public static void relieve(Context ctx, WatchedPrimary primary) {
     Optional<String> objection =
         primary.pause.isActive(ctx.now)
-            ? Optional.of("failovers are paused, so it is to stay the master")
+            ? Optional.of("failovers are paused, so it stays the master")
             : objection(ctx, primary, Optional.empty());
     if (objection.isPresent()) {
       aborted(ctx, primary, objection.get());
@@ -77,7 +77,9 @@ public final class Switchover {
 
   static Optional<String> objection(Context ctx, WatchedPrimary primary, Optional<Endpoint> to) {
     if (ctx.tilt.isActive()) {
-      return Optional.of("TILT This supervisor does not trust its clock now: ask another one");
+      return Optional.of(
+          "TILT This supervisor is in tilt mode after a stall: send the command to"
+              + " another one");
     }
     if (ServerViews.mode(primary) != ServerViews.Mode.NONE
         && !isOutOfReach(primary)
@@ -99,7 +101,7 @@ public final class Switchover {
     }
     Optional<DataNode> wanted = primary.replica(to.get());
     if (wanted.isEmpty()) {
-      return Optional.of("NOGOODSLAVE " + to.get() + " is no replica of this master");
+      return Optional.of("NOGOODSLAVE " + to.get() + " is not a replica of this master");
     }
     return ReplicaSelection.whyIneligible(NodeReport.of(wanted.get()).asRequested(), selection)
         .map(why -> "NOGOODSLAVE " + to.get() + " cannot be promoted: " + why);
@@ -128,7 +130,7 @@ public final class Switchover {
     Failover stage = primary.failover();
     if (stage instanceof Failover.Idle interrupted) {
       primary.advance(interrupted.withoutSwitchover());
-      failed(ctx, primary, interrupted.switchover(), "another failover or a reset came first");
+      failed(ctx, primary, interrupted.switchover(), "another failover or a reset interrupted it");
     } else if (stage instanceof Reconfiguring r && r.formerDemoted() && order.requestId() != 0) {
       ctx.answer(order.requestId(), Reply.OK);
       primary.advance(r.withSwitchoverAnswered());
@@ -139,7 +141,7 @@ public final class Switchover {
           "-failover-abort-master-timeout",
           stage instanceof Electing
               ? "no majority agreed in time"
-              : "the replica did not get all writes in time");
+              : "the replica did not catch up in time");
     }
   }
 
@@ -166,7 +168,9 @@ public final class Switchover {
       primary.candidacy.crisisOver(); // No backoff if the master fails now.
       if (requestId != 0) {
         String since =
-            isOutOfReach(primary) ? "the master does not answer" : "writes go on as before";
+            isOutOfReach(primary)
+                ? "the master does not answer"
+                : "the master still accepts writes";
         ctx.answer(requestId, new Reply.Refused("ABORTED " + why + "; " + since));
       }
       aborted(ctx, primary, why);

@@ -227,7 +227,11 @@ final class Operations {
   private Optional<WatchedPrimary> findIdle(long requestId, String name) {
     Optional<WatchedPrimary> found = find(requestId, name);
     if (found.isPresent() && !ctx.mayLead()) {
-      ctx.answer(requestId, new Reply.Refused("NOQUORUM This supervisor is in no cluster now"));
+      ctx.answer(
+          requestId,
+          new Reply.Refused(
+              "NOQUORUM This supervisor cannot lead a failover: it is not a cluster member,"
+                  + " or the member list is changing. See 'sentinel cluster status'"));
       return Optional.empty();
     }
     if (found.filter(Operations::isBusy).isPresent()) {

@@ -47,7 +47,7 @@ final class Rounds {
     } else if (scheduled instanceof Peer peer) {
       heartbeats.run(peer, deadline);
     } else {
-      throw new AssertionError("nobody looks at " + scheduled);
+      throw new AssertionError("no rules for " + scheduled);
     }
     return deadline.next();
   }

@@ -77,7 +77,7 @@ public final class Directory {
   }
 
   public void remove(WatchedPrimary primary) {
-    primary.observer.close("an operator ended the watch");
+    primary.observer.close("an operator removed the master");
     primaries.remove(primary.name);
     List.copyOf(primary.peerStates()).forEach(this::forget);
     primary.dropNodes();

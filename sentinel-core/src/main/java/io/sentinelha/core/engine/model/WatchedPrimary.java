@@ -448,7 +448,7 @@ public final class WatchedPrimary extends Schedulable {
 
   /** SENTINEL RESET: forgets the replicas, the down state, the failover and the backoff. */
   public void reset() {
-    observer.close("an operator ordered a reset");
+    observer.close("an operator ran SENTINEL RESET");
     Endpoint address = address(); // Keep the address that clients were given.
     dropNodes();
     node = meet(address, Role.PRIMARY, ctx.newLink());

@@ -82,9 +82,9 @@ public final class HelloHandler {
         && ctx.namesakes.add(from)) {
       String words =
           Notices.words(from)
-              + " has this supervisor's id, and both count as one: if its configuration is a copy,"
-              + " delete the line \"sentinel myid\" there and start it again; if both were started"
-              + " with one file, end one of them";
+              + " has this supervisor's id, so both count as one voter. If its configuration"
+              + " is a copy, delete the line \"sentinel myid\" there and restart it. If both"
+              + " use the same file, stop one of them";
       ctx.announce(new Notice(Level.WARNING, "+sentinel-same-id", words));
     }
   }

@@ -141,7 +141,7 @@ final class ElectionAccountTest {
     run(4_000);
 
     assertThat(first().outcome()).isEqualTo(Outcome.ABORTED);
-    assertThat(first().reason()).startsWith("too few votes came: 1 of 5 voted");
+    assertThat(first().reason()).startsWith("too few votes arrived: 1 of 5 voted");
     assertThat(first().votes())
         .extracting(Vote::state)
         .containsExactlyInAnyOrder(

@@ -47,7 +47,7 @@ final class PausesTest {
         .containsSubsequence(
             "+failover-paused master p 10.0.0.1 6379 for 3600000 ms"
                 + " reason=\"paused by an operator: racks\"",
-            "-failover-paused master p 10.0.0.1 6379 reason=\"its time is over\"");
+            "-failover-paused master p 10.0.0.1 6379 reason=\"the pause has expired\"");
   }
 
   /** What is left of one after a restart is told by a clock that may have been set back. */
@@ -87,7 +87,7 @@ final class PausesTest {
     assertThat(check.isPassed()).isFalse();
     assertThat(check.text())
         .isEqualTo(
-            "PAUSED 3 usable Sentinels. No failover begins by itself: paused by an operator:"
-                + " racks");
+            "PAUSED 3 usable Sentinels. Automatic failover is blocked: paused by an"
+                + " operator: racks");
   }
 }

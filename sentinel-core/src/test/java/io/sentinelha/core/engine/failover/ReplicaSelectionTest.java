@@ -167,19 +167,20 @@ final class ReplicaSelectionTest {
     assertThat(reason(r -> r.downSince = NOW - 1_500))
         .isEqualTo(text(told, "subjectively down") + ", for 1500 ms");
     assertThat(reason(r -> r.node.link.closed(ctx, ChannelKind.COMMAND, Event.Cause.OTHER)))
-        .isEqualTo(text(told, "no connection to it") + ", last valid answer 0 ms ago");
+        .isEqualTo(text(told, "no connection to it") + ", last valid reply 0 ms ago");
     assertThat(reason(r -> r.node.link.pingAnswered(NOW - 5_001, Event.PingReply.PONG)))
-        .isEqualTo(text(told, "no valid answer lately") + ": 5001 ms, 5000 allowed");
+        .isEqualTo(text(told, "no recent valid reply") + ": 5001 ms, 5000 allowed");
     assertThat(reason(r -> r.priority = 0))
         .isEqualTo(text(told, "priority 0: never to be promoted"));
-    assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, "reading its data from disk"));
+    assertThat(reason(r -> r.isLoading = true)).isEqualTo(text(told, "loading its data from disk"));
     assertThat(reason(r -> r.isInCluster = true))
-        .isEqualTo(text(told, "in cluster mode, where no server can be told whom to follow"));
+        .isEqualTo(text(told, "in cluster mode, which does not allow REPLICAOF"));
     assertThat(reason(r -> r.infoAt = NOW - 5_001))
-        .isEqualTo(text(told, "its last report is too old") + ": 5001 ms ago, 5000 ms allowed");
+        .isEqualTo(text(told, "its last INFO is too old") + ": 5001 ms ago, 5000 ms allowed");
     assertThat(reason(r -> r.infoAt = Times.NEVER)).contains("never, 5000 ms allowed");
     assertThat(reason(r -> r.linkDownMillis = 13_000))
-        .isEqualTo(text(told, "without its master for too long") + ": 13 s, 12 s allowed");
+        .isEqualTo(
+            text(told, "disconnected from its master for too long") + ": 13 s, 12 s allowed");
     assertThat(
             reason(
                 r -> {
@@ -188,7 +189,7 @@ final class ReplicaSelectionTest {
                 }))
         .isEqualTo(
             text(told, "never synchronised, and its data is not this master's")
-                + ": it has stream feedbeef, the master's is abcdef01");
+                + ": its replication ID is feedbeef, the master's is abcdef01");
     assertThat(
             reason(
                 r -> {
@@ -290,7 +291,7 @@ final class ReplicaSelectionTest {
     assertThat(verdicts().get(0).replica()).isEqualTo(incomplete.address);
     replica(r -> {});
     assertThat(passedOver())
-        .startsWith("lacks what a command of the master did that it cannot run");
+        .startsWith("incomplete: it skipped a command from the master that it cannot run");
   }
 
   @Test
@@ -319,7 +320,7 @@ final class ReplicaSelectionTest {
     assertThat(chosen.replica()).isEqualTo(best.address);
     assertThat(chosen.judgement()).isEqualTo(Judgement.CHOSEN);
     assertThat(chosen.reason())
-        .isEqualTo("has the master's data, priority 10, offset 800, report 20 ms old");
+        .isEqualTo("has the master's data, priority 10, offset 800, INFO 20 ms old");
     assertThat(passedOver()).isEqualTo("priority 100, the chosen one has 10 (lower first)");
   }
 

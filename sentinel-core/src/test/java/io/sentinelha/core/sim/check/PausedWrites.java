@@ -46,7 +46,7 @@ public final class PausedWrites implements Observer {
     }
     Connection over = pauses.remove(new Leader(who.index, Words.group(notice)));
     // A server has a single pause, so a leader that yields leaves it to the other candidate.
-    boolean givesWay = notice.details().contains("gave way to another candidate");
+    boolean givesWay = notice.details().contains("voted for another candidate");
     if (isGivenUp
         && !givesWay
         && over != null
