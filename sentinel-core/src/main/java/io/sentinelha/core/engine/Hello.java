@@ -74,20 +74,8 @@ public record Hello(
   }
 
   public String format() {
-    return from.host()
-        + ","
-        + from.port()
-        + ","
-        + runId
-        + ","
-        + currentEpoch
-        + ","
-        + primaryName
-        + ","
-        + primary.host()
-        + ","
-        + primary.port()
-        + ","
-        + configEpoch;
+    String sender = from.host() + "," + from.port() + "," + runId + "," + currentEpoch;
+    String master = primaryName + "," + primary.host() + "," + primary.port();
+    return sender + "," + master + "," + configEpoch;
   }
 }

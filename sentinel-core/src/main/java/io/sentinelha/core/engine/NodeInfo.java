@@ -117,36 +117,8 @@ public record NodeInfo(
 
   private static final class Parser {
     private final List<Endpoint> replicas = new ArrayList<>();
-    private Optional<String> runId = Optional.empty();
-    private String zone = "";
-    private Optional<Role> role = Optional.empty();
-    private long linkDownSeconds;
-    private Optional<String> primaryHost = Optional.empty();
-    private OptionalInt primaryPort = OptionalInt.empty();
-    private Optional<Boolean> linkUp = Optional.empty();
-    private OptionalInt priority = OptionalInt.empty();
-    private OptionalLong replicaOffset = OptionalLong.empty();
-    private Optional<Boolean> announced = Optional.empty();
-    private boolean refusesEmpty;
-    private boolean isIncomplete;
-    private boolean keepsMore;
-    private boolean isLoading;
-    private boolean isSyncing;
-    private boolean isInCluster;
-    private boolean isOurKind;
-    private boolean abstains;
-    private long fencedIn;
-    private boolean isLongUp;
-    private boolean isBundled;
-    private long changes;
-    private boolean isFailingOver;
-    private final Map<String, String> protocol = new HashMap<>();
+    private final Map<String, String> fields = new HashMap<>();
     private OptionalLong keys = OptionalLong.empty();
-    private Optional<String> replId = Optional.empty();
-    private Optional<String> replId2 = Optional.empty();
-    private OptionalLong offset = OptionalLong.empty();
-    private OptionalLong secondOffset = OptionalLong.empty();
-    private OptionalInt goodReplicas = OptionalInt.empty();
 
     void line(String line) {
       int colon = line.indexOf(':');
@@ -158,53 +130,21 @@ public record NodeInfo(
       }
       String key = line.substring(0, colon);
       String value = line.substring(colon + 1);
-      switch (key) {
-        case "run_id" -> runId = Optional.of(value);
-        case "availability_zone" -> zone = TextRule.isId(value) ? value : "";
-        case "role" -> role = roleOf(value);
-        case "master_link_down_since_seconds" -> linkDownSeconds = number(value).orElse(0);
-        case "master_replid" -> replId = Optional.of(value);
-        case "master_replid2" -> replId2 = Optional.of(value);
-        case "master_repl_offset" -> offset = number(value);
-        case "second_repl_offset" -> secondOffset = number(value);
-        case "atomicvar_api" -> isBundled = value.equals("java"); // True of every release.
-        case "replication_member",
-            "replication_promised",
-            "replication_view",
-            "replication_rank",
-            "replication_witness",
-            "replication_leading" ->
-            protocol.put(key, value);
-        case "min_slaves_good_slaves" -> goodReplicas = smallNumber(value);
-        case "uptime_in_seconds" -> isLongUp = number(value).orElse(0) >= SETTLED_MILLIS / 1_000;
-        case "rdb_changes_since_last_save" -> changes = number(value).orElse(0);
-        case "master_failover_state" -> isFailingOver = !value.equals("no-failover");
-        case "loading" -> isLoading = value.equals("1");
-        case "sentinelha_version" -> isOurKind = true;
-        case "sentinelha_votes" -> abstains = value.equals("0");
-        case "cluster_enabled", "sentinelha_list" -> isInCluster = value.equals("1");
-        default -> replicaLine(key, value);
-      }
+      fields.put(key, value);
+      attachedReplica(key, value);
+      database(key, value);
     }
 
-    private void replicaLine(String key, String value) {
-      switch (key) {
-        case "master_host" -> primaryHost = Optional.of(value);
-        case "master_port" -> primaryPort = smallNumber(value);
-        case "master_link_status" -> linkUp = Optional.of(value.equals("up"));
-        case "master_sync_in_progress" -> isSyncing = value.equals("1");
-        case "slave_priority" -> priority = smallNumber(value);
-        case "slave_repl_offset" -> replicaOffset = number(value);
-        case "replica_announced" -> announced = Optional.of(!value.equals("0"));
-        case "master_refused_empty" -> refusesEmpty = value.equals("1");
-        case "replica_incomplete" -> isIncomplete = value.equals("1");
-        case "master_lost_writes" -> keepsMore = value.equals("1");
-        case "replication_fenced_epoch" -> fencedIn = number(value).orElse(0);
-        default -> {
-          attachedReplica(key, value);
-          database(key, value);
-        }
-      }
+    private Optional<String> find(String key) {
+      return Optional.ofNullable(fields.get(key));
+    }
+
+    private String text(String key) {
+      return fields.getOrDefault(key, "");
+    }
+
+    private boolean flag(String key) {
+      return text(key).equals("1");
     }
 
     private void database(String key, String value) {
@@ -261,7 +201,7 @@ public record NodeInfo(
 
     private static OptionalLong number(String value) {
       try {
-        return OptionalLong.of(Long.parseLong(value));
+        return value.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(value));
       } catch (NumberFormatException e) {
         return OptionalLong.empty();
       }
@@ -269,56 +209,57 @@ public record NodeInfo(
 
     private static OptionalInt smallNumber(String value) {
       try {
-        return OptionalInt.of(Integer.parseInt(value));
+        return value.isEmpty() ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(value));
       } catch (NumberFormatException e) {
         return OptionalInt.empty();
       }
     }
 
-    NodeInfo finish(String text) {
-      Optional<Endpoint> primary = primaryHost.flatMap(h -> endpoint(h, primaryPort));
-      Optional<History> history =
-          replId.map(
-              id -> new History(id, replId2.orElse(""), offset.orElse(0), secondOffset.orElse(-1)));
+    NodeInfo finish(String reply) {
+      String zone = text("availability_zone");
+      long offset = number(text("master_repl_offset")).orElse(0);
+      long forkedAt = number(text("second_repl_offset")).orElse(-1);
+      boolean isBundled = text("atomicvar_api").equals("java"); // True of every release.
       return new NodeInfo(
-          runId,
-          zone,
-          role,
+          find("run_id"),
+          TextRule.isId(zone) ? zone : "",
+          roleOf(text("role")),
           replicas,
-          linkDownSeconds,
-          primary,
-          linkUp,
-          priority,
-          replicaOffset,
-          announced,
-          refusesEmpty,
-          history,
-          goodReplicas,
-          text,
-          isIncomplete,
-          keepsMore,
-          isLoading,
-          isSyncing,
-          isInCluster,
+          number(text("master_link_down_since_seconds")).orElse(0),
+          endpoint(text("master_host"), smallNumber(text("master_port"))),
+          find("master_link_status").map("up"::equals),
+          smallNumber(text("slave_priority")),
+          number(text("slave_repl_offset")),
+          find("replica_announced").map(value -> !value.equals("0")),
+          flag("master_refused_empty"),
+          find("master_replid")
+              .map(id -> new History(id, text("master_replid2"), offset, forkedAt)),
+          smallNumber(text("min_slaves_good_slaves")),
+          reply,
+          flag("replica_incomplete"),
+          flag("master_lost_writes"),
+          flag("loading"),
+          flag("master_sync_in_progress"),
+          flag("cluster_enabled") || flag("sentinelha_list"),
           keys,
-          isOurKind,
-          abstains,
-          fencedIn,
-          isLongUp,
-          isBundled ? Optional.of(report()) : Optional.empty(),
-          changes,
-          isFailingOver);
+          fields.containsKey("sentinelha_version"),
+          text("sentinelha_votes").equals("0"),
+          number(text("replication_fenced_epoch")).orElse(0),
+          number(text("uptime_in_seconds")).orElse(0) >= SETTLED_MILLIS / 1_000,
+          isBundled ? Optional.of(report(offset)) : Optional.empty(),
+          number(text("rdb_changes_since_last_save")).orElse(0),
+          find("master_failover_state").filter(state -> !state.equals("no-failover")).isPresent());
     }
 
-    private Report report() {
+    private Report report(long offset) {
       return new Report(
-          protocol.getOrDefault("replication_member", ""),
-          ViewText.term(protocol.getOrDefault("replication_promised", "")).orElse(Term.NONE),
-          ViewText.view(protocol.getOrDefault("replication_view", "")),
-          ViewText.rank(protocol.getOrDefault("replication_rank", "")).orElse(Rank.NONE),
-          new Position(replId.orElse(""), offset.orElse(0)),
-          "1".equals(protocol.get("replication_witness")),
-          "1".equals(protocol.get("replication_leading")));
+          text("replication_member"),
+          ViewText.term(text("replication_promised")).orElse(Term.NONE),
+          ViewText.view(text("replication_view")),
+          ViewText.rank(text("replication_rank")).orElse(Rank.NONE),
+          new Position(text("master_replid"), offset),
+          flag("replication_witness"),
+          flag("replication_leading"));
     }
   }
 }

@@ -317,12 +317,8 @@ final class Faults {
                 + primary.address()
                 + ", which discards its data";
     String text =
-        "supervisor "
-            + hello.from()
-            + " names "
-            + hello.primary()
-            + " as the master, which is ignored: "
-            + ignored.reason().text();
+        "supervisor %s names %s as the master, which is ignored: %s"
+            .formatted(hello.from(), hello.primary(), ignored.reason().text());
     found.add(
         Finding.warning("hello-ignored", text, remedy).about(hello.from()).from(ignored.since()));
   }

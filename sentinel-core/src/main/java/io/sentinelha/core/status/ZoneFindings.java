@@ -101,12 +101,8 @@ final class ZoneFindings {
     return Finding.advice(
             "zone-unknown",
             "the zone of " + address + " is not known, so it counts as being in no zone",
-            "set availability-zone on it, or: sentinel set --all "
-                + primary.name()
-                + " node-zones "
-                + (listed.isEmpty() ? "" : listed + ",")
-                + address
-                + "=ZONE")
+            "set availability-zone on it, or: sentinel set --all %s node-zones %s%s=ZONE"
+                .formatted(primary.name(), listed.isEmpty() ? "" : listed + ",", address))
         .about(address);
   }
 

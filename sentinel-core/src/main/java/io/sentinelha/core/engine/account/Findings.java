@@ -24,20 +24,16 @@ final class Findings {
     }
     return switch (cause) {
       case SILENCE ->
-          cause.text()
-              + " for "
-              + (now - link.lastValidReply())
-              + " ms (down-after "
-              + settings.downAfterMillis()
-              + " ms), "
-              + (link.connected() ? "connection open" : "no connection");
+          "%s for %s ms (down-after %s ms), %s"
+              .formatted(
+                  cause.text(),
+                  now - link.lastValidReply(),
+                  settings.downAfterMillis(),
+                  link.connected() ? "connection open" : "no connection");
       case REFUSED ->
-          cause.text()
-              + " for "
-              + node.link.refusedMillis()
-              + " ms ("
-              + settings.refusedDownAfterMillis()
-              + " ms needed)";
+          "%s for %s ms (%s ms needed)"
+              .formatted(
+                  cause.text(), node.link.refusedMillis(), settings.refusedDownAfterMillis());
       case ACTS_AS_REPLICA -> cause.text() + " for " + (now - node.role().since()) + " ms";
       case RESTART_TOO_LONG -> cause.text() + " (" + settings.rebootDownAfterMillis() + " ms)";
       case CAME_BACK_EMPTY, ORDERED, NO_TERM, UNSEEN, WENT_BACK, ISOLATED -> cause.text();

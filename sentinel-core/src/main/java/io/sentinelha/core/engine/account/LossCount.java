@@ -18,28 +18,38 @@ import java.util.OptionalLong;
  * INFO, another replica, or the former master after the failover. It is exact only if the same
  * process reported it after it stopped accepting writes.
  *
- * @param stream the former master's replication ID; empty if it never reported one
- * @param length the highest known offset of that stream
- * @param kept up to which offset the new master has it
- * @param isBack whether the former master has sent INFO again
  * @param life the former master's last known progress
+ * @param kept up to which offset the new master has the stream
  * @param caughtUpAt the new master had all writes before this time, by an earlier INFO
- * @param isFinal whether {@code length} is the end of the stream
- * @param endedAt when the former master stopped accepting writes; -1 if unknown
  */
 record LossCount(
     Endpoint former,
     Endpoint successor,
-    Optional<String> stream,
-    OptionalLong length,
-    Source source,
-    long knownAt,
-    OptionalLong kept,
-    boolean isBack,
     Life life,
+    Length length,
+    OptionalLong kept,
     long caughtUpAt,
-    boolean isFinal,
-    long endedAt) {
+    End end) {
+
+  /** The highest known offset of the former master's stream, with its source and time. */
+  record Length(OptionalLong offset, Source source, long knownAt) {
+
+    static Length of(Life life) {
+      return new Length(
+          life.offset(),
+          life.stream().isPresent() ? Source.LAST_REPORT : Source.NOTHING,
+          life.at());
+    }
+  }
+
+  /**
+   * What is known about the end of the stream.
+   *
+   * @param isBack whether the former master has sent INFO again
+   * @param isFinal whether the known length is the whole stream
+   * @param at when the former master stopped accepting writes; -1 if unknown
+   */
+  record End(boolean isBack, boolean isFinal, long at) {}
 
   /** The size of a replication PING. No write is this short. */
   private static final long HEARTBEAT_BYTES = 14;
@@ -50,62 +60,44 @@ record LossCount(
     Life life = lives.endedFor(primary, successor);
     boolean isHeld = life.isHeld() && primary.drain() instanceof WriteDrain.Promoting;
     long gone = former.link.isRefused() ? now - former.link.refusedMillis() : Times.NEVER;
-    return of(former, successor, life)
-        .heard(lives.caughtUpAt(successor), isHeld, isHeld ? life.at() : gone);
+    End end = new End(false, isHeld, isHeld ? life.at() : gone);
+    return of(former, successor, life, lives.caughtUpAt(successor), end);
   }
 
   /** The same for a node that was replaced before the failover that promoted it had ended. */
   static LossCount beginBehind(DataNode promoted, Endpoint successor) {
-    return of(promoted, successor, Life.of(promoted));
+    End end = new End(false, false, Times.NEVER);
+    return of(promoted, successor, Life.of(promoted), Times.NEVER, end);
   }
 
-  private static LossCount of(DataNode former, Endpoint successor, Life life) {
+  private static LossCount of(
+      DataNode former, Endpoint successor, Life life, long caughtUpAt, End end) {
     LossCount count =
         new LossCount(
             former.address,
             successor,
-            life.stream(),
-            life.offset(),
-            life.stream().isPresent() ? Source.LAST_REPORT : Source.NOTHING,
-            life.at(),
-            OptionalLong.empty(),
-            false,
             life,
-            Times.NEVER,
-            false,
-            Times.NEVER);
+            Length.of(life),
+            OptionalLong.empty(),
+            caughtUpAt,
+            end);
     for (DataNode replica : former.primary.nodes()) {
-      if (replica == former) {
-        continue;
-      }
-      if (replica.address.equals(successor)) {
-        count = count.withFork(replica);
-      } else if (count.isOf(replica)) {
-        count = count.atLeast(replica, Source.OTHER_REPLICA);
+      if (replica != former) {
+        count = count.reported(replica);
       }
     }
     return count;
   }
 
-  /**
-   * The estimate for a master that restarted with less data.
-   *
-   * @param kept up to which offset it has its former data; empty if unknown
-   */
+  /** The estimate for a restarted master, which has its former data up to offset {@code kept}. */
   static LossCount afterRestart(DataNode node, Life before, OptionalLong kept) {
+    End end = new End(false, false, node.info().receivedAt());
     return new LossCount(
-        node.address,
-        node.address,
-        before.stream(),
-        before.offset(),
-        before.stream().isPresent() ? Source.LAST_REPORT : Source.NOTHING,
-        before.at(),
-        kept,
-        false,
-        before,
-        Times.NEVER,
-        false,
-        node.info().receivedAt());
+        node.address, node.address, before, Length.of(before), kept, Times.NEVER, end);
+  }
+
+  boolean isBack() {
+    return end.isBack;
   }
 
   LossCount reported(DataNode node) {
@@ -113,129 +105,69 @@ record LossCount(
       return withFork(node);
     }
     if (!node.address.equals(former)) {
-      return isOf(node) ? atLeast(node, Source.OTHER_REPLICA) : this;
+      return atLeast(node, offsetInStream(node), Source.OTHER_REPLICA);
     }
-    return formerReported(node);
-  }
-
-  private LossCount formerReported(DataNode node) {
-    OptionalLong told = toldLength(node);
-    LossCount more = told.isPresent() ? atLeast(node, told, Source.REPORT_AFTERWARDS) : this;
+    OptionalLong own = offsetInStream(node);
+    OptionalLong offset = own.isPresent() ? own : continuedFrom(node, life.stream());
     boolean isEnd =
-        told.isPresent()
+        offset.isPresent()
             && node.info().runId().equals(life.runId())
             && (node.role().reported() == Role.REPLICA || node.wasPausedAtLastInfo());
-    long end = isEnd && !isFinal ? node.info().receivedAt() : endedAt;
-    return more.back().heard(caughtUpAt, isFinal || isEnd, end);
-  }
-
-  /** The stream's length according to a node that has it as its current or previous stream. */
-  private OptionalLong toldLength(DataNode node) {
-    if (isOf(node)) {
-      return OptionalLong.of(node.info().history().map(History::offset).orElse(0L));
-    }
-    return continuedFrom(node, stream);
+    long endedAt = isEnd && !end.isFinal ? node.info().receivedAt() : end.at;
+    End next = new End(true, end.isFinal || isEnd, endedAt);
+    return new LossCount(former, successor, life, length, kept, caughtUpAt, next)
+        .atLeast(node, offset, Source.REPORT_AFTERWARDS);
   }
 
   /** Up to which offset a node has the given stream as its previous one. */
   static OptionalLong continuedFrom(DataNode node, Optional<String> stream) {
-    Optional<History> history =
-        node.info().history().filter(h -> stream.filter(s -> s.equals(h.previousId())).isPresent());
     // second_repl_offset is the first byte of the new stream.
-    return history.isPresent()
-        ? OptionalLong.of(Math.max(0, history.get().forkedAt() - 1))
-        : OptionalLong.empty();
+    return node.info().history().stream()
+        .filter(h -> stream.equals(Optional.of(h.previousId())))
+        .mapToLong(h -> Math.max(0, h.forkedAt() - 1))
+        .findAny();
   }
 
-  private boolean isOf(DataNode node) {
-    return stream.isPresent() && node.info().history().map(History::id).equals(stream);
+  /** The node's offset, if its current stream is the former master's. */
+  private OptionalLong offsetInStream(DataNode node) {
+    return node.info().history().stream()
+        .filter(h -> life.stream().equals(Optional.of(h.id())))
+        .mapToLong(History::offset)
+        .findAny();
   }
 
-  private LossCount atLeast(DataNode node, Source from) {
-    return atLeast(
-        node, OptionalLong.of(node.info().history().map(History::offset).orElse(0L)), from);
-  }
-
-  private LossCount atLeast(DataNode node, OptionalLong offset, Source from) {
-    return length.isPresent() && offset.orElse(0) <= length.getAsLong()
-        ? this
-        : new LossCount(
-            former,
-            successor,
-            stream,
-            offset,
-            from,
-            node.info().receivedAt(),
-            kept,
-            isBack,
-            life,
-            caughtUpAt,
-            isFinal,
-            endedAt);
+  private LossCount atLeast(DataNode node, OptionalLong offset, Source source) {
+    if (offset.isEmpty() || offset.getAsLong() <= length.offset.orElse(Long.MIN_VALUE)) {
+      return this;
+    }
+    Length longer = new Length(offset, source, node.info().receivedAt());
+    return new LossCount(former, successor, life, longer, kept, caughtUpAt, end);
   }
 
   private LossCount withFork(DataNode node) {
-    OptionalLong fork = continuedFrom(node, stream);
-    return kept.isPresent() || fork.isEmpty()
-        ? this
-        : new LossCount(
-            former,
-            successor,
-            stream,
-            length,
-            source,
-            knownAt,
-            fork,
-            isBack,
-            life,
-            caughtUpAt,
-            isFinal,
-            endedAt);
-  }
-
-  private LossCount back() {
-    return new LossCount(
-        former,
-        successor,
-        stream,
-        length,
-        source,
-        knownAt,
-        kept,
-        true,
-        life,
-        caughtUpAt,
-        isFinal,
-        endedAt);
-  }
-
-  private LossCount heard(long hadAllAt, boolean isAll, long end) {
-    return new LossCount(
-        former, successor, stream, length, source, knownAt, kept, isBack, life, hadAllAt, isAll,
-        end);
+    OptionalLong fork = kept.isPresent() ? kept : continuedFrom(node, life.stream());
+    return new LossCount(former, successor, life, length, fork, caughtUpAt, end);
   }
 
   Loss loss() {
-    OptionalLong difference =
-        length.isPresent() && kept.isPresent()
-            ? OptionalLong.of(Math.max(0, length.getAsLong() - kept.getAsLong()))
-            : OptionalLong.empty();
-    long lost = difference.orElse(0) == HEARTBEAT_BYTES ? 0 : difference.orElse(0);
-    boolean isExact = isFinal && difference.isPresent();
+    OptionalLong offset = length.offset;
+    boolean isComparable = offset.isPresent() && kept.isPresent();
+    long difference = isComparable ? Math.max(0, offset.getAsLong() - kept.getAsLong()) : 0;
+    long lost = difference == HEARTBEAT_BYTES ? 0 : difference;
+    boolean isExact = end.isFinal && isComparable;
     if (isExact && lost == 0) {
-      OptionalLong nothing = OptionalLong.of(0);
-      return new Loss(length, source, knownAt, kept, nothing, true, Times.NEVER, Times.NEVER);
+      OptionalLong none = OptionalLong.of(0);
+      return new Loss(
+          offset, length.source, length.knownAt, kept, none, true, Times.NEVER, Times.NEVER);
     }
     // A difference of zero proves nothing while the stream may be longer.
     OptionalLong bytes = lost == 0 ? OptionalLong.empty() : OptionalLong.of(lost);
-    return new Loss(length, source, knownAt, kept, bytes, isExact, missingFrom(life), endedAt);
+    return new Loss(
+        offset, length.source, length.knownAt, kept, bytes, isExact, missingFrom(), end.at);
   }
 
-  private long missingFrom(Life before) {
-    boolean hadAll =
-        kept.isPresent()
-            && before.offset().orElse(0) > 0
-            && kept.getAsLong() >= before.offset().getAsLong();
-    return hadAll ? before.askedAt() : caughtUpAt;
+  private long missingFrom() {
+    long offset = life.offset().orElse(0);
+    return offset > 0 && kept.orElse(0) >= offset ? life.askedAt() : caughtUpAt;
   }
 }

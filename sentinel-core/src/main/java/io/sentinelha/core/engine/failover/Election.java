@@ -209,12 +209,8 @@ public final class Election {
   }
 
   private static String count(Ballot ballot) {
-    return ballot.votes().size()
-        + " of "
-        + ballot.voters()
-        + " voted, "
-        + ballot.needed()
-        + " for one candidate needed";
+    return "%s of %s voted, %s for one candidate needed"
+        .formatted(ballot.votes().size(), ballot.voters(), ballot.needed());
   }
 
   /** The number of votes that may still arrive from connected peers. */

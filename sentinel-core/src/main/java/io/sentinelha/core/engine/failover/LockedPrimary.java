@@ -2,7 +2,6 @@ package io.sentinelha.core.engine.failover;
 
 import io.sentinelha.core.engine.LinkView;
 import io.sentinelha.core.engine.Restraint;
-import io.sentinelha.core.engine.Role;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.WatchedPrimary;
@@ -30,9 +29,6 @@ final class LockedPrimary {
   }
 
   private static boolean isLinked(DataNode replica) {
-    return !replica.isDown()
-        && replica.role().reported() == Role.REPLICA
-        && replica.info().replicationUp()
-        && replica.info().follows().equals(Optional.of(replica.primary.node().address));
+    return !replica.isDown() && replica.isReplicaOfPrimary() && replica.info().replicationUp();
   }
 }

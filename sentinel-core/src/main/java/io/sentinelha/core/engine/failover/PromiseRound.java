@@ -40,12 +40,8 @@ public final class PromiseRound {
   private record Witnesses(int found, int members, int needed) {
     @Override
     public String toString() {
-      return found
-          + " of "
-          + members
-          + " servers answered with their data, "
-          + needed
-          + " are needed";
+      return "%s of %s servers answered with their data, %s are needed"
+          .formatted(found, members, needed);
     }
   }
 

@@ -126,13 +126,8 @@ public final class RemovalOrders {
   private static Optional<String> unknown(
       String what, WatchedPrimary primary, Event.RemoveNode order) {
     return Optional.of(
-        "ERR No "
-            + what
-            + " '"
-            + TextRule.brief(order.subject())
-            + "' is known: see 'sentinel status "
-            + primary.name
-            + "'");
+        "ERR No %s '%s' is known: see 'sentinel status %s'"
+            .formatted(what, TextRule.brief(order.subject()), primary.name));
   }
 
   private static Removal stamped(WatchedPrimary primary, Event.RemoveNode order, String subject) {

@@ -105,13 +105,8 @@ public final class ReplicaSelection {
               "came back with older data, and the master may still have its own",
               ReplicaData::isOlder,
               (r, c) ->
-                  ": offset "
-                      + r.offset()
-                      + "; the master had "
-                      + c.masterOffset()
-                      + " and has been silent for "
-                      + c.masterDownMillis()
-                      + " ms"),
+                  ": offset %s; the master had %s and has been silent for %s ms"
+                      .formatted(r.offset(), c.masterOffset(), c.masterDownMillis())),
           new Exclusion(
               "zone-policy is require",
               ZoneRules::isOutsideRequiredZone,
@@ -243,14 +238,8 @@ public final class ReplicaSelection {
   }
 
   private static String merits(NodeReport r, SelectionContext c) {
-    return data(r, c)
-        + ", priority "
-        + r.info().priority()
-        + ", offset "
-        + r.offset()
-        + ", INFO "
-        + (c.now() - r.info().receivedAt())
-        + " ms old";
+    return "%s, priority %s, offset %s, INFO %s ms old"
+        .formatted(data(r, c), r.info().priority(), r.offset(), c.now() - r.info().receivedAt());
   }
 
   private static String data(NodeReport r, SelectionContext c) {
@@ -265,24 +254,14 @@ public final class ReplicaSelection {
   }
 
   private static String offsets(NodeReport r, NodeReport best) {
-    return "offset "
-        + r.offset()
-        + ", the chosen one has "
-        + best.offset()
-        + ": "
-        + (best.offset() - r.offset())
-        + " bytes more";
+    return "offset %s, the chosen one has %s: %s bytes more"
+        .formatted(r.offset(), best.offset(), best.offset() - r.offset());
   }
 
   private static String runIds(NodeReport r, NodeReport best) {
-    return "equally good (priority "
-        + r.info().priority()
-        + ", offset "
-        + r.offset()
-        + "); the chosen one's run id "
-        + brief(best.info().runId())
-        + " comes before "
-        + brief(r.info().runId());
+    return "equally good (priority %s, offset %s); the chosen one's run id %s comes before %s"
+        .formatted(
+            r.info().priority(), r.offset(), brief(best.info().runId()), brief(r.info().runId()));
   }
 
   private static String ago(long moment, SelectionContext c) {

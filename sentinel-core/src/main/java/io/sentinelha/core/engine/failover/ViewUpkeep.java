@@ -120,15 +120,12 @@ public final class ViewUpkeep {
         node.isDetached(ctx.now)
             && primary.node().info().attached().size()
                 >= primary.settings.enforcedGuard().syncReplicas();
-    if (node == primary.node() || (isReplica && node.followsPrimary()) || mayStayDetached) {
+    if (node == primary.node() || node.isReplicaOfPrimary() || mayStayDetached) {
       node.roleRetry.over();
       return;
     }
-    long before =
-        primary.peerStates().stream()
-            .filter(p -> !p.isDown() && p.peer.runId.compareTo(ctx.myId) < 0)
-            .count();
-    long from = node.roleRetry.neededSince(ctx.now) + (1 + before) * GRACE_MILLIS;
+
+    long from = node.roleRetry.neededSince(ctx.now) + (1 + primary.peersAhead()) * GRACE_MILLIS;
     if (!deadline.due(ctx.now, from) || !node.roleRetry.isDue(ctx.now) || node.info().isLoading()) {
       return;
     }
@@ -179,9 +176,7 @@ public final class ViewUpkeep {
         && own.promised().equals(leader.promised())
         && node.info().fencedIn() == 0
         && (node == master
-            || (node.role().reported() == Role.REPLICA
-                && node.followsPrimary()
-                && master.info().attached().contains(node.address)))
+            || (node.isReplicaOfPrimary() && master.info().attached().contains(node.address)))
         && leader
             .view()
             .filter(

@@ -310,9 +310,7 @@ public final class Engine {
       node.primary.touch();
       return;
     }
-    directory
-        .peerBehind(e.link())
-        .filter(peer -> peer.link.isPresent(e.kind(), e.attempt()))
+    peer(e.link(), e.kind(), e.attempt())
         .ifPresent(
             peer -> {
               peer.link.opened(ctx, e.kind(), e.localHost());
@@ -329,9 +327,7 @@ public final class Engine {
       node.primary.touch();
       return;
     }
-    directory
-        .peerBehind(e.link())
-        .filter(peer -> peer.link.isPresent(e.kind(), e.attempt()))
+    peer(e.link(), e.kind(), e.attempt())
         .ifPresent(
             peer -> {
               peer.link.closed(ctx, e.kind(), e.cause());
@@ -469,9 +465,12 @@ public final class Engine {
     return node;
   }
 
+  private Optional<Peer> peer(LinkId link, ChannelKind kind, long attempt) {
+    return directory.peerBehind(link).filter(p -> p.link.isPresent(kind, attempt));
+  }
+
   private Optional<Peer> presentPeer(LinkId link, long attempt) {
-    Optional<Peer> peer =
-        directory.peerBehind(link).filter(p -> p.link.isPresent(ChannelKind.COMMAND, attempt));
+    Optional<Peer> peer = peer(link, ChannelKind.COMMAND, attempt);
     peer.ifPresent(p -> p.link.answered());
     return peer;
   }

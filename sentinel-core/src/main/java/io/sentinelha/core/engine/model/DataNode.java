@@ -286,6 +286,11 @@ public final class DataNode {
     return info.isFailingOver() && this != primary.node();
   }
 
+  /** Whether the node reports the replica role and names the group's master. */
+  public boolean isReplicaOfPrimary() {
+    return role.reported() == Role.REPLICA && followsPrimary();
+  }
+
   public boolean followsPrimary() {
     return info.follows().equals(Optional.of(primary.node().address));
   }

@@ -8,7 +8,6 @@ import io.sentinelha.core.engine.LinkId;
 import io.sentinelha.core.engine.PrimarySettings;
 import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.quorum.Epoch;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -113,7 +112,7 @@ public final class Directory {
   }
 
   public void forgetEverywhere(Peer peer) {
-    statesOf(peer).forEach(this::forget);
+    List.copyOf(peer.peerStates()).forEach(this::forget);
   }
 
   /**
@@ -229,11 +228,5 @@ public final class Directory {
 
   private Peer requirePeer(LinkId link) {
     return peerBehind(link).orElseThrow();
-  }
-
-  private static List<PeerState> statesOf(Peer peer) {
-    List<PeerState> all = new ArrayList<>();
-    peer.peerStates().forEach(all::add);
-    return all;
   }
 }

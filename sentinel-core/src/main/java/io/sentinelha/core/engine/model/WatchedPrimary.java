@@ -19,13 +19,11 @@ import io.sentinelha.quorum.Votes;
 import io.sentinelha.quorum.view.Report;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The state of one monitored master and its group: data nodes, peers, votes and this supervisor's
@@ -277,29 +275,20 @@ public final class WatchedPrimary extends Schedulable {
    * resolves, or see {@link Nodes#servesAnother}. REPLICAOF would erase that server's data.
    */
   public boolean hasLostToAnother(DataNode replica) {
-    return !(replica.role().reported() == Role.REPLICA
-            && replica.info().follows().equals(Optional.of(node().address)))
+    return !replica.isReplicaOfPrimary()
         && (ctx.names.isGone(replica.address) || registry.servesAnother(replica));
-  }
-
-  /** Maps each node's resolved address to the address under which it is known. */
-  public Map<Endpoint, Endpoint> places() {
-    if (ctx.names.isEmpty()) {
-      return Map.of();
-    }
-    Map<Endpoint, Endpoint> places = new HashMap<>();
-    for (DataNode each : nodes()) {
-      places.merge(
-          ctx.names.place(each.address),
-          each.address,
-          (first, next) -> !first.equals(node.address) && ctx.names.isGone(first) ? next : first);
-    }
-    return places;
   }
 
   /** The number of voters, including those that are down. */
   public int voters() {
     return ctx.electorate.map(Electorate::size).orElse(peerStates.size() + 1);
+  }
+
+  /** The number of peers that are up and have a lower id, and so act before this supervisor. */
+  public long peersAhead() {
+    return peerStates.values().stream()
+        .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
+        .count();
   }
 
   // Changes.
@@ -387,45 +376,6 @@ public final class WatchedPrimary extends Schedulable {
       replicas.put(address, meet(address, Role.REPLICA, ctx.newLink()));
       changed();
     }
-  }
-
-  /**
-   * Removes replicas whose address resolves to another known node. Does nothing during a failover,
-   * which may be using them.
-   *
-   * @param places from {@link #places}
-   */
-  public void forgetDoubles(Map<Endpoint, Endpoint> places) {
-    if (places.isEmpty() || activeFailover().isPresent()) {
-      return;
-    }
-    for (DataNode replica : List.copyOf(replicas.values())) {
-      Endpoint first = places.get(ctx.names.place(replica.address));
-      if (first != null && !first.equals(replica.address)) {
-        forgetDouble(replica);
-      }
-    }
-  }
-
-  /** If two addresses lead to one process, keeps the one that the master has or lists. */
-  public void forgetAliasOf(DataNode reporting) {
-    if (activeFailover().isPresent() || drain != WriteDrain.NONE) {
-      return;
-    }
-    for (DataNode other : nodes()) {
-      if (other.isAliasOf(reporting)) {
-        Stream.of(reporting, other)
-            .filter(one -> one != node && !node.info().attached().contains(one.address))
-            .findFirst()
-            .ifPresent(this::forgetDouble);
-        return;
-      }
-    }
-  }
-
-  private void forgetDouble(DataNode replica) {
-    ctx.announce(Notices.node(Level.NOTICE, "-duplicate-slave", this, replica));
-    forget(replica);
   }
 
   public void forget(DataNode replica) {

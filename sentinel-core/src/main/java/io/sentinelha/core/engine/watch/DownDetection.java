@@ -158,16 +158,15 @@ public final class DownDetection {
    * until they sync again or an operator sends REPLICAOF.
    */
   private static boolean cameBackEmpty(WatchedPrimary primary) {
-    if (primary.replicas().stream().anyMatch(replica -> keepsMoreThan(primary, replica))) {
+    if (primary.replicas().stream()
+        .anyMatch(r -> r.info().keepsMore() && !r.isDown() && r.followsPrimary())) {
       return true;
     }
     boolean refused = false;
     for (DataNode replica : primary.replicas()) {
       boolean reachable = !replica.isDown() && replica.link.view().connected();
-      boolean follows =
-          replica.role().reported() == Role.REPLICA
-              && replica.info().follows().equals(Optional.of(primary.node().address));
-      if (reachable && follows) {
+
+      if (reachable && replica.isReplicaOfPrimary()) {
         if (!replica.info().refusesEmpty()) {
           return false;
         }
@@ -177,12 +176,6 @@ public final class DownDetection {
     // A replica that was unreachable may still report an old refusal.
     return refused
         && !(primary.node().info().isLongUp() && primary.node().info().keys().orElse(0) > 0);
-  }
-
-  private static boolean keepsMoreThan(WatchedPrimary primary, DataNode replica) {
-    return replica.info().keepsMore()
-        && !replica.isDown()
-        && replica.info().follows().equals(Optional.of(primary.node().address));
   }
 
   private static boolean restartTakesTooLong(

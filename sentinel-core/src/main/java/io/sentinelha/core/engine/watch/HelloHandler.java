@@ -133,13 +133,11 @@ public final class HelloHandler {
       } else if (!ignored.isLogged() && deadline.due(ctx.now, ignored.since() + INFO_MILLIS)) {
         primary.ignoredHellos.put(hello.runId(), ignored.logged());
         String details =
-            " from "
-                + Notices.words(hello.from())
-                + " names "
-                + Notices.words(hello.primary())
-                + " reason=\""
-                + ignored.reason().text()
-                + "\"";
+            " from %s names %s reason=\"%s\""
+                .formatted(
+                    Notices.words(hello.from()),
+                    Notices.words(hello.primary()),
+                    ignored.reason().text());
         ctx.announce(Notices.primary(Level.WARNING, "-hello-ignored", primary, details));
       }
     }
@@ -226,14 +224,10 @@ public final class HelloHandler {
     }
     ctx.announce(Notices.peer(Level.WARNING, "+config-update-from", primary, from));
     ctx.announce(Notices.switched(primary, old, to));
-    tellClients(primary, old, to);
+    Notices.reconfiguration(ctx, primary, false, old, to).ifPresent(ctx::emit);
     primary.observer.movedBy(from, to, config);
     primary.moveTo(to, from);
     StaleMasterPause.lower(ctx, primary, primary.node());
-  }
-
-  private void tellClients(WatchedPrimary primary, Endpoint from, Endpoint to) {
-    Notices.reconfiguration(ctx, primary, false, from, to).ifPresent(ctx::emit);
   }
 
   /**
@@ -260,7 +254,7 @@ public final class HelloHandler {
     if (!told.equals(here)) {
       ctx.announce(Notices.peer(Level.WARNING, "+config-update-from", primary, from));
       ctx.announce(Notices.switched(primary, told, here));
-      tellClients(primary, told, here);
+      Notices.reconfiguration(ctx, primary, false, told, here).ifPresent(ctx::emit);
     }
     primary.observer.movedBy(from, here, config);
     primary.stay();

@@ -72,7 +72,7 @@ public final class Reports {
     if (node.blocksHellos() && !node.hello.isFree()) {
       node.link.closeAll(ctx); // The hello blocks all later commands, even FAILOVER ABORT.
     }
-    primary.forgetAliasOf(node);
+    DuplicateNodes.removeByRunId(ctx, primary, node);
   }
 
   private static void detectRestart(
@@ -94,8 +94,8 @@ public final class Reports {
   }
 
   private static void takeReplicas(Context ctx, WatchedPrimary primary, NodeInfo info) {
-    Map<Endpoint, Endpoint> places = primary.places();
-    primary.forgetDoubles(places);
+    Map<Endpoint, Endpoint> places = DuplicateNodes.byResolvedAddress(ctx, primary);
+    DuplicateNodes.removeByAddress(ctx, primary, places);
     if (info.role().equals(Optional.of(Role.PRIMARY))) {
       Removals.masterLists(ctx, primary, info.replicas());
     }
@@ -234,8 +234,8 @@ public final class Reports {
    * if the leader is down or an old fence was left behind.
    */
   private static void repoint(Context ctx, WatchedPrimary primary, DataNode node) {
-    Optional<Endpoint> wanted = Optional.of(primary.node().address);
-    if (node.info().follows().isEmpty() || node.info().follows().equals(wanted)) {
+
+    if (node.info().follows().isEmpty() || node.followsPrimary()) {
       node.roleRetry.over();
       return;
     }
@@ -260,12 +260,9 @@ public final class Reports {
 
   /** Staggers role corrections by supervisor id, since one REPLICAOF is enough. */
   private static boolean isMyTurn(Context ctx, WatchedPrimary primary, DataNode node) {
-    long before =
-        primary.peerStates().stream()
-            .filter(o -> !o.isDown() && o.peer.runId.compareTo(ctx.myId) < 0)
-            .count();
+
     long needed = node.roleRetry.neededSince(ctx.now);
-    long from = Math.max(needed, node.info().lastLoadingAt()) + before * TURN_MILLIS;
+    long from = Math.max(needed, node.info().lastLoadingAt()) + primary.peersAhead() * TURN_MILLIS;
     return !node.info().isLoading() && ctx.now >= from && node.roleRetry.isDue(ctx.now);
   }
 

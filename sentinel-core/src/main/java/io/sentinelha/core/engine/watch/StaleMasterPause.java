@@ -6,7 +6,6 @@ import io.sentinelha.core.engine.context.Context;
 import io.sentinelha.core.engine.context.Times;
 import io.sentinelha.core.engine.model.DataNode;
 import io.sentinelha.core.engine.model.Notices;
-import io.sentinelha.core.engine.model.PeerState;
 import io.sentinelha.core.engine.model.WatchedPrimary;
 import io.sentinelha.quorum.Ballot;
 
@@ -26,7 +25,7 @@ final class StaleMasterPause {
     if (due && isOutdated(ctx, primary, node) && node.link.canSend(1)) {
       boolean isFirst = node.pausedUntil() == Times.NEVER;
       node.pauseUntil(ctx.now + PAUSE_MILLIS);
-      boolean cuts = isFirst && comesFirst(ctx, primary); // Disconnect its clients only once.
+      boolean cuts = isFirst && primary.peersAhead() == 0; // Disconnect its clients only once.
       node.link.send(
           ctx, new Request.PauseWrites(PAUSE_MILLIS, cuts), primary.settings.renamedCommands());
       if (isFirst) {
@@ -55,13 +54,6 @@ final class StaleMasterPause {
                 .filter(o -> o.configEpoch.equals(primary.configEpoch))
                 .count();
     return primary.voters() > 1 && confirming >= Ballot.majority(primary.voters());
-  }
-
-  private static boolean comesFirst(Context ctx, WatchedPrimary primary) {
-    return primary.peerStates().stream()
-        .filter(o -> !o.isDown())
-        .map((PeerState o) -> o.peer.runId)
-        .noneMatch(id -> id.compareTo(ctx.myId) < 0);
   }
 
   /** Ends the pause: the node is a replica now, or is the master after all. */
