@@ -31,11 +31,7 @@ public interface Archive {
 
   <T> List<T> list(Class<T> type, List<T> value);
 
-  /**
-   * From now on, stores values of this type as references to objects that are stored elsewhere.
-   *
-   * @param find the inverse of {@code name}
-   */
+  /** From now on, stores values of this type by {@code name} and restores them by {@code find}. */
   <T> void references(Class<T> type, ToLongFunction<T> name, LongFunction<T> find);
 
   /** Saves or loads a mutable list in place. */

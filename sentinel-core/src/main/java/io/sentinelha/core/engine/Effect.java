@@ -21,11 +21,7 @@ public sealed interface Effect
         Effect.RunScript,
         Effect.LookUp {
 
-  /**
-   * Open a connection. Answered by {@code ChannelOpened} or {@code ChannelClosed}.
-   *
-   * @param timeoutMillis at least 1
-   */
+  /** Open a connection. Answered by {@code ChannelOpened} or {@code ChannelClosed}. */
   record Open(
       LinkId link,
       ChannelKind kind,
@@ -46,11 +42,7 @@ public sealed interface Effect
   /** Close a connection if it still belongs to this attempt. Not answered. */
   record Close(LinkId link, ChannelKind kind, long attempt) implements Effect {}
 
-  /**
-   * Send a request on a command connection, after those sent before.
-   *
-   * @param renamedCommands the remote end's names for renamed commands
-   */
+  /** Send a request on a command connection, after those sent before. */
   record Send(LinkId link, long attempt, Request request, Map<String, String> renamedCommands)
       implements Effect {}
 

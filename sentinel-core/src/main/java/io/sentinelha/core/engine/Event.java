@@ -68,11 +68,7 @@ public sealed interface Event
 
   // Connections. The attempt number distinguishes the current connection from earlier ones.
 
-  /**
-   * A connection that the engine requested is open.
-   *
-   * @param localHost the local address, which is announced in hellos on this link
-   */
+  /** A connection is open; {@code localHost} is the address to announce in hellos on it. */
   record ChannelOpened(LinkId link, ChannelKind kind, long attempt, String localHost)
       implements Event {}
 
@@ -93,11 +89,7 @@ public sealed interface Event
     UNRESOLVED
   }
 
-  /**
-   * The result of resolving a host name.
-   *
-   * @param address empty if the name does not resolve
-   */
+  /** The result of resolving a host name; the address is empty if it does not resolve. */
   record LookedUp(String name, Optional<String> address) implements Event {}
 
   // Replies to requests.
@@ -156,11 +148,7 @@ public sealed interface Event
   /** The answer to {@link Request.PauseWrites}. */
   record WritesPaused(LinkId link, long attempt, Optional<String> error) implements Event {}
 
-  /**
-   * The answer to a request of the lossless failover protocol.
-   *
-   * @param epoch of the request; 0 if its outcome matters to no failover
-   */
+  /** The answer to a lossless protocol request; the epoch is 0 if no failover depends on it. */
   record ProtocolAnswered(LinkId link, long attempt, long epoch, Optional<String> error)
       implements Event {}
 

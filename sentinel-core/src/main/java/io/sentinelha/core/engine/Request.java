@@ -37,11 +37,7 @@ public sealed interface Request
 
   record Info() implements Request {}
 
-  /**
-   * Publish a hello on a data node, or send it to a peer.
-   *
-   * @param primaryId is returned in the answer
-   */
+  /** Publish a hello on a data node, or send it to a peer. */
   record Hello(long primaryId, String payload) implements Request {}
 
   /**
@@ -157,11 +153,7 @@ public sealed interface Request
   /** Take a server out of the replica set of the master. Answered by {@code MemberRemoved}. */
   record RemoveMember(String id) implements Request {}
 
-  /**
-   * Send a peer all known removals. Answered by {@code RemovalsAnswered}.
-   *
-   * @param revision is returned in the answer
-   */
+  /** Send a peer all known removals. Answered by {@code RemovalsAnswered}. */
   record TellRemovals(long primaryId, String name, long revision, List<Removal> removals)
       implements Request {}
 }

@@ -9,11 +9,7 @@ import java.util.OptionalLong;
 /** Parses and applies the options of {@code SENTINEL SET}, one at a time. */
 public final class SettingOptions {
 
-  /**
-   * The result of applying one option.
-   *
-   * @param shown the option and its value, with passwords masked
-   */
+  /** The result of one option; {@code shown} is its name and value, with passwords masked. */
   public record Applied(
       PrimarySettings settings, String shown, int consumed, boolean changesAuth) {}
 

@@ -137,11 +137,7 @@ public final class FailoverHistory implements AutoCloseable {
     return of(primary).stream().limit(count).map(Entry::summary).toList();
   }
 
-  /**
-   * One record as JSON.
-   *
-   * @param id its id or its epoch; empty for the newest
-   */
+  /** One record as JSON, by its id or its epoch; without either, the newest. */
   public Optional<String> json(String primary, Optional<String> id) {
     return of(primary).stream()
         .filter(

@@ -14,11 +14,7 @@ public interface Overview {
   /** Requests INFO from a master's nodes, unless their last one is under a second old. */
   void refresh(String name);
 
-  /**
-   * A {@link StatusJson} document, from fresh INFO replies unless there are many masters.
-   *
-   * @param name of one master; empty for all
-   */
+  /** The {@link StatusJson} of one master or all, from fresh INFO unless there are many. */
   CompletableFuture<String> status(Optional<String> name);
 
   /** The fields of a what-if forecast, from fresh INFO replies; empty if the master is unknown. */

@@ -109,11 +109,7 @@ final class Rehearsal {
 
   private long awaitedMillis;
 
-  /**
-   * Prepares the copy.
-   *
-   * @param lost the nodes and peers that become unreachable at the same moment
-   */
+  /** Prepares the copy; the {@code lost} nodes and peers fail together with the master. */
   Rehearsal(SupervisorView view, PrimaryView primary, Set<Endpoint> lost, long liveNow) {
     this.name = primary.name();
     this.downAfter = primary.settings().downAfterMillis();

@@ -20,11 +20,7 @@ public final class MassFailureThrottle {
   private int watched;
   private long renewedAt = Times.NEVER;
 
-  /**
-   * Updates the counts.
-   *
-   * @param countDown counts the masters that are down; called at most every 100 ms
-   */
+  /** Updates the counts; {@code countDown} is called at most every 100 ms. */
   public void look(long now, int primaries, IntSupplier countDown) {
     watched = primaries;
     if (Times.passed(now, countedAt, COUNT_MILLIS)) {

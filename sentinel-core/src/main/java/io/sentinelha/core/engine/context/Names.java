@@ -25,11 +25,7 @@ public final class Names {
 
   private static final Comparator<String> AS_IN_DNS = Comparator.comparing(HostName::comparable);
 
-  /**
-   * A pending lookup.
-   *
-   * @param primary the master whose INFO or hello contained the name
-   */
+  /** A pending lookup, and the master whose INFO or hello contained the name. */
   record Wanted(String name, String primary) {}
 
   /** A cache entry, as stored in a checkpoint. */

@@ -58,11 +58,7 @@ public final class Timers {
     }
   }
 
-  /**
-   * Fires every due timer once.
-   *
-   * @param wake handles a timer and returns its next deadline
-   */
+  /** Fires every due timer once; {@code wake} handles it and returns its next deadline. */
   public void run(long now, ToLongFunction<Schedulable> wake) {
     while (next() <= now) {
       Schedulable scheduled = heap.get(0);

@@ -81,11 +81,7 @@ public final class Election {
     return leader.flatMap(primary::peerState).map(PeerState::isDown).orElse(false);
   }
 
-  /**
-   * Starts the election of a failover.
-   *
-   * @param forced by an operator: only a lossless group needs other votes then
-   */
+  /** Starts a failover's election. A forced one needs other votes only in a lossless group. */
   static void stand(Context ctx, WatchedPrimary primary, boolean forced) {
     stand(ctx, primary, forced, primary.failover().switchover());
   }

@@ -19,11 +19,7 @@ import java.util.Optional;
  */
 public final class DataNode {
 
-  /**
-   * Polling of the master's min-replicas settings.
-   *
-   * @param fixedAt when the settings were last corrected
-   */
+  /** When the node's min-replicas settings were last read and last corrected. */
   public record GuardPoll(long readAt, long fixedAt, boolean inFlight) {}
 
   /** INFO requests: when the last one was sent, and how many are unanswered. */
@@ -295,11 +291,7 @@ public final class DataNode {
     return info.follows().equals(Optional.of(primary.node().address));
   }
 
-  /**
-   * The node reports a different role.
-   *
-   * @param returned whether this is its first reply after being down
-   */
+  /** The node reports a different role; {@code returned} if in its first reply after an outage. */
   public void changedRole(Role reported, boolean returned, long now) {
     role = role.changed(reported, returned, now);
     if (this != primary.node()) {

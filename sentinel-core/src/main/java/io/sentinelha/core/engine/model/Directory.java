@@ -115,11 +115,7 @@ public final class Directory {
     List.copyOf(peer.peerStates()).forEach(this::forget);
   }
 
-  /**
-   * Applies a peer's new address to the other masters that it monitors.
-   *
-   * @return how many other masters were updated
-   */
+  /** Applies a peer's new address to the other masters, and returns how many were updated. */
   public int moveElsewhere(WatchedPrimary primary, Peer moved) {
     int updated = 0;
     for (WatchedPrimary other : primaries.values()) {

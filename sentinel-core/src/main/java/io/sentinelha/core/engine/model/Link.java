@@ -89,11 +89,7 @@ public final class Link {
     this.lastReply = now;
   }
 
-  /**
-   * The address, credentials and timings of the remote end.
-   *
-   * @param helloMillis the expected interval between hellos on the subscription
-   */
+  /** The remote end's address, credentials and timings, including its expected hello interval. */
   public record Target(
       Endpoint address,
       Credentials credentials,

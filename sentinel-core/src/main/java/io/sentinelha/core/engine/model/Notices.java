@@ -79,11 +79,7 @@ public final class Notices {
     return about(primary, Level.WARNING, "+new-epoch", Long.toString(epoch.value()));
   }
 
-  /**
-   * The call of the client-reconfig-script, if one is configured.
-   *
-   * @param isLeader whether this supervisor carries out the failover
-   */
+  /** The call of the client-reconfig-script, if one is configured. */
   public static Optional<Effect> reconfiguration(
       Context ctx, WatchedPrimary primary, boolean isLeader, Endpoint former, Endpoint present) {
     Endpoint from = ctx.spoken(former);

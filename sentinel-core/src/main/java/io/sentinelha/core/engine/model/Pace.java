@@ -61,11 +61,7 @@ public final class Pace {
     return Math.max(usual, Math.min(mostPeriods * usual, many));
   }
 
-  /**
-   * The interval between connection attempts.
-   *
-   * @param refusedDownAfterMillis 0 if refused connections do not mark the node as down
-   */
+  /** The interval between connection attempts; a {@code refusedDownAfterMillis} of 0 is off. */
   public static long reconnect(Context ctx, long downAfterMillis, long refusedDownAfterMillis) {
     long period = Math.min(ctx.tuning.of(Period.PING_PERIOD), downAfterMillis / 5);
     if (refusedDownAfterMillis > 0) {

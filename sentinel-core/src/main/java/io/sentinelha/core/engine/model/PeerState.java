@@ -125,12 +125,7 @@ public final class PeerState {
     askEnded();
   }
 
-  /**
-   * Sends the query if it is due.
-   *
-   * @param period the minimum time between queries; the first vote request of an epoch does not
-   *     wait
-   */
+  /** Sends the query once per period; the first vote request of an epoch does not wait. */
   public void ask(Context ctx, long period, Request.IsDown question, NextDeadline deadline) {
     if (askInFlight || !peer.link.canSend(peer.references())) {
       return; // The answer triggers another evaluation.

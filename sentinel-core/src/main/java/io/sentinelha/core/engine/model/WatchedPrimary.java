@@ -331,11 +331,7 @@ public final class WatchedPrimary extends Schedulable {
     standby = Optional.empty();
   }
 
-  /**
-   * Raises the current epoch.
-   *
-   * @return the event to publish once the epoch is saved
-   */
+  /** Raises the current epoch, and returns the event to publish once it is saved. */
   public Effect adopt(Epoch epoch) {
     ctx.adopt(epoch);
     return new Effect.Announce(Notices.epoch(this, epoch));
@@ -346,11 +342,7 @@ public final class WatchedPrimary extends Schedulable {
     return ctx.currentEpoch.believes(epoch);
   }
 
-  /**
-   * Records a vote, possibly for this supervisor itself.
-   *
-   * @return the durable version that contains it
-   */
+  /** Records a vote, possibly for this supervisor, and returns the version that will save it. */
   public long vote(Votes after) {
     votes = after;
     votedVersion = touchDurable();

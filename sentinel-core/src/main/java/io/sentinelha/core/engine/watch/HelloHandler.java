@@ -48,11 +48,7 @@ public final class HelloHandler {
     this.directory = directory;
   }
 
-  /**
-   * Processes one hello.
-   *
-   * @param isDirect whether it came from the sender itself, and not through a node's channel
-   */
+  /** Processes a hello, sent directly by a peer or received through a node's channel. */
   public void hear(String payload, boolean isDirect) {
     Optional<Hello> parsed = Hello.parse(payload);
     if (parsed.isEmpty()) {
