@@ -11,7 +11,7 @@ final class FarewellTest {
   private static final String TEXT = "handover,1,0123456789abcdef0123456789abcdef01234567,orders";
 
   @Test
-  void itNamesWhoIsAskedAndWhatIsLed() {
+  void parsesSupervisorAndMasterName() {
     assertThat(Farewell.parse(TEXT))
         .contains(new Farewell("0123456789abcdef0123456789abcdef01234567", "orders"));
   }
@@ -24,7 +24,7 @@ final class FarewellTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "handover", "handover,1,", "handover,1,abc", "handover,2,abc,orders", "a,b"})
-  void otherTextsAreNone(String text) {
+  void rejectsOtherPayloads(String text) {
     assertThat(Farewell.parse(text)).isEmpty();
   }
 }

@@ -48,7 +48,7 @@ final class HostNameTest {
   }
 
   @Test
-  void whoeverMakesNamesUpKeepsNobodyBusy() {
+  void longInvalidNamesAreRejectedQuickly() {
     assertThat(HostName.isName("a".repeat(252) + "!")).isFalse();
     assertThat(HostName.isName("a.".repeat(126) + "!")).isFalse();
   }

@@ -27,7 +27,7 @@ class IpLiteralTest {
     "1:2:3:4:5:6:1.2.3.4, 1:2:3:4:5:6:102:304",
     "::2:3:4:5:6:7:8, 0:2:3:4:5:6:7:8",
   })
-  void addressHasOneSpelling(String text, String canonical) {
+  void addressesAreCanonicalized(String text, String canonical) {
     assertThat(IpLiteral.canonical(text)).contains(canonical);
     assertThat(IpLiteral.canonical(canonical)).contains(canonical);
   }
@@ -63,7 +63,7 @@ class IpLiteralTest {
         ":1",
         "-1.0.0.0"
       })
-  void everythingElseIsNoAddress(String text) {
+  void invalidAddressesAreRejected(String text) {
     assertThat(IpLiteral.canonical(text)).isEmpty();
   }
 }

@@ -24,7 +24,7 @@ final class NodeInfoTest {
   }
 
   @Test
-  void aPrimaryNamesItsReplicas() {
+  void parsesTheReplicasOfAMaster() {
     NodeInfo info =
         parse(
             "# Server",
@@ -50,7 +50,7 @@ final class NodeInfoTest {
   }
 
   @Test
-  void aReplicaTellsWhomItFollowsAndHowFarItHasCome() {
+  void parsesTheMasterAndOffsetOfAReplica() {
     NodeInfo info =
         parse(
             "role:slave",
@@ -72,7 +72,7 @@ final class NodeInfoTest {
   }
 
   @Test
-  void linesThatMakeNoSenseArePassedOver() {
+  void malformedLinesAreSkipped() {
     NodeInfo info =
         parse(
             "no colon",
@@ -98,7 +98,7 @@ final class NodeInfoTest {
   }
 
   @Test
-  void anEmptyReportSaysNothing() {
+  void anEmptyReplyHasNoFields() {
     NodeInfo info = NodeInfo.parse("");
 
     assertThat(info.runId()).isEmpty();

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which options SENTINEL SET has: the recorder trusts that every other word may be a secret. */
+/** The options of SENTINEL SET. The recorder treats every other argument as a possible secret. */
 final class SettingOptionsTest {
 
   private static String refusal(String option, String first, String second) {
@@ -20,7 +20,7 @@ final class SettingOptionsTest {
   }
 
   @Test
-  void whatNoFileCouldHoldIsRefused() {
+  void valuesThatCannotBeSavedAreRejected() {
     for (String command : List.of("", "a\u0085", "\udcff", "x".repeat(1_025))) {
       assertThat(refusal("rename-command", "CONFIG", command))
           .startsWith("ERR Invalid argument '" + TextRule.brief(command) + "' for SENTINEL SET");

@@ -10,12 +10,12 @@ final class TextRuleTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"orders", "my master", "caf\u00e9", "\ud83d\ude80", "#", "'\"\\"})
-  void aPrimaryMayBeCalledThis(String name) {
+  void validMasterNames(String name) {
     assertThat(TextRule.objectionToPrimary(name)).isEmpty();
   }
 
   @Test
-  void whatIsWrongWithANameIsSaid() {
+  void anInvalidNameIsRejectedWithTheReason() {
     assertThat(TextRule.objectionToPrimary("")).contains("it is empty");
     assertThat(TextRule.objectionToPrimary("a,b")).contains("it contains a comma");
     assertThat(TextRule.objectionToPrimary("a\u0085")).contains("it contains a control character");
@@ -40,12 +40,12 @@ final class TextRuleTest {
         "\ufffd",
         "\udcff"
       })
-  void noSupervisorIsCalledThis(String id) {
+  void invalidSupervisorIds(String id) {
     assertThat(TextRule.isId(id)).isFalse();
   }
 
   @Test
-  void aSupervisorIsCalledWhatItCallsItself() {
+  void validSupervisorIds() {
     assertThat(TextRule.isId("0123456789abcdef0123456789abcdef01234567")).isTrue();
     assertThat(TextRule.isId("\u00e9'#")).isTrue();
     assertThat(TextRule.isId("z".repeat(1_024))).isTrue();
@@ -53,7 +53,7 @@ final class TextRuleTest {
   }
 
   @Test
-  void messagesStayOnOneLineAndCommandNoTerminal() {
+  void controlCharactersAreEscaped() {
     assertThat(TextRule.printable("a\nb\u0007\u001b[2J")).isEqualTo("a\\x0ab\\x07\\x1b[2J");
     assertThat(TextRule.printable("caf\u00e9\u009b\u202e\u2028\udcff"))
         .isEqualTo("caf\u00e9\\x9b\\u202e\\u2028\\xff");

@@ -1,4 +1,4 @@
-/** The values that go into the engine and come out of it. */
+/** Tests of the engine's value types and parsers. */
 @NullMarked
 package io.sentinelha.core.engine;
 

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a candidate among five tells of its election. The peers say what the test lets them. */
+/** The failover record of a candidate among five supervisors, with scripted votes. */
 final class ElectionAccountTest {
 
   private static final List<String> PEERS = List.of("a", "b", "c", "d");
@@ -61,7 +61,7 @@ final class ElectionAccountTest {
     return new Endpoint("10.0.1." + (1 + PEERS.indexOf(name)), 26379);
   }
 
-  /** Peers that have a line in {@link #votes} answer; the others do not even accept. */
+  /** Peers listed in {@link #votes} answer; the others refuse connections. */
   private void run(long millis) {
     for (int i = 0; i < millis; i++) {
       while (seen < subject.effects.size()) {
@@ -112,7 +112,7 @@ final class ElectionAccountTest {
   }
 
   @Test
-  void aSplitVoteIsToldVoterByVoter() {
+  void aSplitVoteIsRecordedPerVoter() {
     votes.put("a", Optional.of("a"));
     votes.put("b", Optional.of("b"));
     votes.put("c", Optional.of("a"));
@@ -134,7 +134,7 @@ final class ElectionAccountTest {
   }
 
   @Test
-  void whoRefusesAndWhoIsNotThereAreToldApart() {
+  void refusingAndUnreachableVotersAreDistinguished() {
     votes.put("a", Optional.empty());
     votes.put("b", Optional.empty());
 
@@ -153,7 +153,7 @@ final class ElectionAccountTest {
   }
 
   @Test
-  void anElectionLostToAnotherIsOneAttemptUntilItsEndIsHeardOf() {
+  void aLostElectionStaysOpenUntilTheWinnerAnnouncesTheResult() {
     PEERS.forEach(name -> votes.put(name, Optional.of("a")));
 
     run(1_500);
@@ -175,7 +175,7 @@ final class ElectionAccountTest {
   }
 
   @Test
-  void everyAttemptOfACrisisTellsHowTheCrisisBegan() {
+  void everyAttemptIncludesTheStartOfTheOutage() {
     votes.put("a", Optional.empty());
     votes.put("b", Optional.empty());
 

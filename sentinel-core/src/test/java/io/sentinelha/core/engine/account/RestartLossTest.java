@@ -11,7 +11,7 @@ import io.sentinelha.core.engine.machine.Subject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A primary is restarted and stays the primary; what it lacks then is lost, and told. */
+/** Data that a master loses in a restart without a failover is recorded and published. */
 final class RestartLossTest {
 
   private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
@@ -19,7 +19,7 @@ final class RestartLossTest {
   private static final String NEW = "b".repeat(40);
   private static final String NO_PREVIOUS = "0".repeat(40);
 
-  private final Subject subject = new Subject(Subject.state(60_000)); // Nobody answers pings.
+  private final Subject subject = new Subject(Subject.state(60_000)); // No node answers pings.
 
   private void report(String life, String previous, long offset, long second, String keyspace) {
     subject.tell(
@@ -41,7 +41,7 @@ final class RestartLossTest {
     report(OLD, NO_PREVIOUS, 5_000, -1, "db0:keys=200,expires=0");
   }
 
-  /** As a replica that follows it, with data of that stream. */
+  /** Sends the INFO of a replica of the master with this replication ID. */
   private void replicaReports(String stream, String more) {
     subject.tell(
         REPLICA,
@@ -93,7 +93,7 @@ final class RestartLossTest {
   }
 
   @Test
-  void whatWasWrittenSinceDoesNotHideIt() {
+  void newWritesDoNotHideTheLoss() {
     hadData();
     report(NEW, NO_PREVIOUS, 0, -1, "db0:keys=99,expires=0");
 
@@ -101,7 +101,7 @@ final class RestartLossTest {
   }
 
   @Test
-  void withAnOlderFileWhatCameAfterItIsLost() {
+  void withAnOlderFileTheLaterWritesAreLost() {
     hadData();
     report(NEW, OLD, 4_000, 4_001, "db0:keys=180,expires=0");
 
@@ -109,7 +109,7 @@ final class RestartLossTest {
   }
 
   @Test
-  void withAllThatItWasKnownToHaveNothingIsTold() {
+  void aRestartWithAllKnownDataIsNotReported() {
     hadData();
     report(NEW, OLD, 5_300, 5_301, "db0:keys=201,expires=0");
 
@@ -119,7 +119,7 @@ final class RestartLossTest {
 
   @Test
   void dataOfNoKnownStreamCannotBeCompared() {
-    hadData(); // An append-only file does not say of which stream its commands were.
+    hadData(); // An AOF has no replication ID.
     report(NEW, NO_PREVIOUS, 0, -1, "db0:keys=200,expires=0");
 
     assertThat(losses()).singleElement().asString().contains(" unknown ? ");
@@ -127,7 +127,7 @@ final class RestartLossTest {
   }
 
   @Test
-  void whatIsStillBeingReadIsNotJudged() {
+  void aLoadingMasterIsNotAssessed() {
     hadData();
     subject.tell(
         Subject.PRIMARY,
@@ -143,7 +143,7 @@ final class RestartLossTest {
   }
 
   @Test
-  void itIsLostWhenAReplicaHasTakenTheEmptinessForItsOwn() {
+  void dataIsLostOnceAReplicaSyncsFromTheEmptyMaster() {
     followedByOne();
     report(NEW, NO_PREVIOUS, 0, -1, "");
     assertThat(losses()).as("the replica still has everything").isEmpty();
@@ -165,17 +165,17 @@ final class RestartLossTest {
   }
 
   @Test
-  void aVoteForANewPrimaryDoesNotHideIt() {
+  void aVoteDoesNotHideTheLoss() {
     followedByOne();
     report(NEW, NO_PREVIOUS, 0, -1, "");
-    subject.askVote(7, "c".repeat(40)); // Somebody still finds it down.
+    subject.askVote(7, "c".repeat(40)); // A peer still sees it as down.
     replicaReports(NEW, "\r\nmaster_link_status:up");
 
     assertThat(losses()).singleElement().asString().contains(" at-least 5000 ");
   }
 
   @Test
-  void keysThatAreNewerThanThePrimarysLastReportAreMissedToo() {
+  void keysWrittenAfterTheMastersLastInfoCountToo() {
     subject.connect(Subject.PRIMARY);
     subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online");
     subject.connect(REPLICA);

@@ -1,4 +1,4 @@
-/** What is written down about elections. */
+/** Tests of the failover records. */
 @NullMarked
 package io.sentinelha.core.engine.account;
 

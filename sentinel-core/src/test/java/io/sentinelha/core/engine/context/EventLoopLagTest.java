@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.Subject;
 import org.junit.jupiter.api.Test;
 
-/** A supervisor that does not keep up doubts itself before it doubts others. */
+/** An overloaded supervisor does not mistake its own lag for a node timeout. */
 final class EventLoopLagTest {
 
   private final Subject subject = Subject.fresh();
@@ -29,7 +29,7 @@ final class EventLoopLagTest {
     subject.feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
   }
 
-  /** All is heard at once, and the primary answers or not. */
+  /** The event loop has no lag, and the master may or may not answer. */
   private void live(int millis, boolean answers) {
     for (int i = 0; i < millis; i += 50) {
       subject.pass(50);
@@ -41,10 +41,10 @@ final class EventLoopLagTest {
   }
 
   @Test
-  void answersThatWaitHereAreNobodysSilence() {
+  void queuedRepliesDoNotCountAsATimeout() {
     live(1_000, true);
 
-    subject.pass(1_900); // Longer than down-after. Nothing is taken in.
+    subject.pass(1_900); // No input is processed for longer than down-after.
     assertThat(subject.primary().status()).isEqualTo("ok");
     pong();
     subject.feed(new Event.Heard(subject.now()));
@@ -54,7 +54,7 @@ final class EventLoopLagTest {
   }
 
   @Test
-  void silenceCountsAsFarAsEverythingWasHeard() {
+  void aTimeoutCountsOnlyUpToTheProcessedInput() {
     live(1_000, true);
 
     live(950, false);
@@ -65,7 +65,7 @@ final class EventLoopLagTest {
   }
 
   @Test
-  void whoeverStaysSilentIsFoundDownAllTheSameWhenTheLagIsOver() {
+  void aSilentNodeIsMarkedDownOnceTheLagEnds() {
     live(1_000, true);
 
     subject.pass(1_900);

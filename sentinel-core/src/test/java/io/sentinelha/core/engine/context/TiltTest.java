@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 final class TiltTest {
 
   @Test
-  void aProcessThatWasStoppedDistrustsItsClockForAWhile() {
+  void aStallTriggersTiltModeForAPeriod() {
     Subject subject = Subject.fresh();
     subject.pass(10_500);
 
@@ -24,7 +24,7 @@ final class TiltTest {
   }
 
   @Test
-  void aDelayBelowTheTriggerIsNone() {
+  void aDelayBelowTheTriggerIsIgnored() {
     Subject subject = Subject.fresh();
     subject.pass(10_500);
 
@@ -34,7 +34,7 @@ final class TiltTest {
   }
 
   @Test
-  void nobodyIsFoundDownWhileTheClockIsDistrusted() {
+  void noNodeIsMarkedDownInTiltMode() {
     Subject subject = new Subject(Subject.state(20_000)).alone();
     subject.pass(10_500);
 
@@ -47,7 +47,7 @@ final class TiltTest {
   }
 
   @Test
-  void aSlowStartIsNoTiltAndNobodysSilence() {
+  void aSlowStartCausesNeitherTiltNorTimeouts() {
     Subject subject = Subject.fresh().alone();
 
     subject.sleepThrough(6_000);

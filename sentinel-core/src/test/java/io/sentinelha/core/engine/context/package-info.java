@@ -1,4 +1,4 @@
-/** What all rules share, seen through an engine. */
+/** Tests of tilt mode and event loop lag, through an engine. */
 @NullMarked
 package io.sentinelha.core.engine.context;
 

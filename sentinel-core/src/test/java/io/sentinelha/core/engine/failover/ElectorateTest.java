@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Where a cluster has agreed on who votes, nobody else does, and in no epoch of before. */
+/** In a cluster only members vote, and never in an epoch of an earlier member list. */
 final class ElectorateTest {
 
   private static final String ALICE = "a".repeat(40);
@@ -48,7 +48,7 @@ final class ElectorateTest {
   }
 
   @Test
-  void theCandidateMustMeanTheSameVoters() {
+  void theCandidateMustUseTheSameMemberList() {
     agreeOn(3, 0, false, Subject.ME, ALICE);
     assertThat(ask(ALICE, 5, 2)).isEqualTo(vote("*", 0));
     assertThat(ask(ALICE, 5, 0)).isEqualTo(vote("*", 0));
@@ -56,7 +56,7 @@ final class ElectorateTest {
   }
 
   @Test
-  void nobodyVotesInAnEpochOfEarlierVoters() {
+  void noVoteInAnEpochOfAnEarlierMemberList() {
     agreeOn(3, 7, false, Subject.ME, ALICE);
     assertThat(subject.view().currentEpoch()).isEqualTo(new Epoch(7));
     assertThat(ask(ALICE, 7, 3)).isEqualTo(vote("*", 0));
@@ -64,13 +64,13 @@ final class ElectorateTest {
   }
 
   @Test
-  void nobodyVotesWhileItIsNotKnownWhoDoes() {
+  void noVoteWhileTheMemberListIsChanging() {
     agreeOn(3, 0, true, Subject.ME, ALICE);
     assertThat(ask(ALICE, 5, 3)).isEqualTo(vote("*", 0));
   }
 
   @Test
-  void whoIsNoMemberLeadsNothing() {
+  void aNonMemberLeadsNoFailover() {
     agreeOn(3, 0, false, ALICE, BOB);
     assertThat(subject.ask(id -> new Event.ForceFailover(id, Subject.NAME)))
         .get()
@@ -80,7 +80,7 @@ final class ElectorateTest {
   }
 
   @Test
-  void membersThatWereNeverHeardCountForTheMajority() {
+  void membersNeverSeenCountTowardTheMajority() {
     agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
     QuorumCheck check = subject.view().checkQuorum(subject.primary());
     assertThat(check.usable()).isEqualTo(1);
@@ -98,7 +98,7 @@ final class ElectorateTest {
   }
 
   @Test
-  void e4AResetForgetsNoVoters() {
+  void aResetKeepsTheVoters() {
     agreeOn(3, 0, false, Subject.ME, ALICE, BOB);
     greet(ALICE, 1);
     greet(BOB, 2);
@@ -109,14 +109,14 @@ final class ElectorateTest {
   }
 
   @Test
-  void e5WhoeverGreetsVotesOnlyAsAMember() {
+  void aHelloDoesNotMakeAVoter() {
     agreeOn(3, 0, false, Subject.ME, ALICE);
     greet(ALICE, 1);
     for (int i = 0; i < 5; i++) {
       greet(Integer.toString(i).repeat(39) + "f", 10 + i);
     }
     assertThat(check()).isEqualTo(new QuorumCheck(2, true, true, Optional.empty()));
-    greet("e".repeat(40), 1); // Where a member was.
+    greet("e".repeat(40), 1); // At a member's address.
     assertThat(check()).isEqualTo(new QuorumCheck(1, false, false, Optional.empty()));
     assertThat(ask("e".repeat(40), 5, 3)).isEqualTo(vote("*", 0));
   }
@@ -132,7 +132,7 @@ final class ElectorateTest {
         .containsExactly(BOB);
   }
 
-  /** Whoever has just started says like a redis-sentinel that it has no list. */
+  /** A supervisor that has just started reports no member list, like a redis-sentinel. */
   private void meet(String id, String host) {
     subject.feed(
         new Event.HelloTold(host + ",26379," + id + ",0," + Subject.NAME + ",10.0.0.1,6379,0"));
@@ -142,7 +142,7 @@ final class ElectorateTest {
   }
 
   @Test
-  void aCandidateSaysWhichVotersItMeans() {
+  void aCandidateSendsItsMemberListVersion() {
     assertThat(new Candidate(ALICE, 12)).hasToString(ALICE + "/12");
     assertThat(Candidate.read(ALICE + "/12")).isEqualTo(new Candidate(ALICE, 12));
     assertThat(Candidate.read(ALICE)).isEqualTo(new Candidate(ALICE, 0));
@@ -153,9 +153,9 @@ final class ElectorateTest {
     assertThat(Candidate.read("*")).isEqualTo(new Candidate("*", 0));
   }
 
-  /** Otherwise redis-sentinels would go on counting it. */
+  /** Otherwise redis-sentinels would keep counting it. */
   @Test
-  void p5WhoHasLeftSaysNoHello() {
+  void aFormerMemberSendsNoHellos() {
     agreeOn(3, 0, false, ALICE, BOB);
     subject.connect(Subject.PRIMARY);
     subject.pass(5_000);

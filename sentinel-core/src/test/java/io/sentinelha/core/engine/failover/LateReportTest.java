@@ -8,7 +8,7 @@ import io.sentinelha.core.engine.Event;
 import io.sentinelha.core.engine.machine.Subject;
 import org.junit.jupiter.api.Test;
 
-/** A report that was asked for before an order says nothing about whether it was obeyed. */
+/** An INFO that was requested before a command does not show whether the command succeeded. */
 final class LateReportTest {
 
   private static final Endpoint REPLICA = new Endpoint("10.0.0.2", 6379);
@@ -17,7 +17,7 @@ final class LateReportTest {
   private final Subject subject = Subject.fresh();
 
   @Test
-  void aPromotionIsConfirmedByAReportThatWasAskedForBehindTheOrder() {
+  void onlyAnInfoRequestedAfterTheCommandConfirmsAPromotion() {
     subject.connect(Subject.PRIMARY);
     subject.tell(
         Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379,state=online,offset=1,lag=0");
@@ -29,7 +29,7 @@ final class LateReportTest {
     subject.pass(900);
     Effect.Open open = subject.channel(REPLICA);
     subject.feed(new Event.PingAnswered(open.link(), open.attempt(), Event.PingReply.PONG));
-    subject.pass(200); // The primary is down, and the replica was asked for a report.
+    subject.pass(200); // The master is down, and the replica was sent INFO.
     subject.ask(id -> new Event.ForceFailover(id, Subject.NAME));
     subject.pass(200);
     assertThat(subject.announced()).anyMatch(line -> line.startsWith("+selected-slave"));

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One of three members wants to lead, and the others' votes take their time. */
+/** An election among three members in which the votes arrive late. */
 final class LateVoteTest {
 
   private static final List<String> PEERS = List.of("a".repeat(40), "b".repeat(40));
@@ -83,7 +83,7 @@ final class LateVoteTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void e3VotesOfEarlierVotersAreNotCounted(boolean othersVote) {
+  void votesOfAnEarlierMemberListAreNotCounted(boolean othersVote) {
     agreeOn(3);
     while (late.size() < PEERS.size()) {
       subject.pass(1);

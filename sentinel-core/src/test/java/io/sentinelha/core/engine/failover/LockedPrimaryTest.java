@@ -7,13 +7,13 @@ import io.sentinelha.core.engine.machine.Subject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary that refuses the login is replaced only when it is dead, or not the replicas' own. */
+/** A master that rejects the login is replaced only if it is dead or has no connected replica. */
 final class LockedPrimaryTest {
 
   private final Trio trio = new Trio("none");
 
   @BeforeEach
-  void itIsKeptWhileItAnswersAndIsFollowed() {
+  void itIsKeptWhileItAnswersAndHasAReplica() {
     trio.pass(20_000, Trio.LINKED, this::refuse);
 
     assertThat(trio.events())
@@ -36,7 +36,7 @@ final class LockedPrimaryTest {
   }
 
   @Test
-  void itIsUpAgainWhenItTakesTheLogin() {
+  void itIsUpAgainWhenItAcceptsTheLogin() {
     trio.pass(5_000, Trio.LINKED, () -> trio.pong(Subject.PRIMARY, PingReply.PONG));
 
     assertThat(trio.events()).contains("-odown").doesNotContain("+try-failover");

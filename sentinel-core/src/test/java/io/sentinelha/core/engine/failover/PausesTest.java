@@ -10,7 +10,7 @@ import io.sentinelha.core.engine.machine.Subject;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What one supervisor makes of orders to pause failovers. */
+/** How one supervisor handles commands to pause failovers. */
 final class PausesTest {
 
   private static final String ALICE = "a".repeat(40);
@@ -36,7 +36,7 @@ final class PausesTest {
   }
 
   @Test
-  void itIsKeptWithItsEndAndForgottenAfterwards() {
+  void aPauseIsSavedUntilItExpires() {
     order(HOUR, 0);
     assertThat(saved()).contains(new DurableState.Pause(WALL, WALL + HOUR, "racks"));
 
@@ -50,9 +50,9 @@ final class PausesTest {
             "-failover-paused master p 10.0.0.1 6379 reason=\"the pause has expired\"");
   }
 
-  /** What is left of one after a restart is told by a clock that may have been set back. */
+  /** After a restart the remaining time comes from the wall clock, which may have been set back. */
   @Test
-  void noneIsLongerThanADay() {
+  void aPauseLastsAtMostADay() {
     order(1_000 * HOUR, 5);
 
     assertThat(saved()).contains(new DurableState.Pause(5, WALL + 24 * HOUR, "racks"));
@@ -60,7 +60,7 @@ final class PausesTest {
   }
 
   @Test
-  void anOlderOrderThatComesLateIsNoOrder() {
+  void anOlderCommandThatArrivesLateIsIgnored() {
     order(HOUR, 0);
     order(0, 0);
     order(HOUR, WALL);
@@ -69,7 +69,7 @@ final class PausesTest {
   }
 
   @Test
-  void onlyForAnOrderedFailoverThereIsAVote() {
+  void onlyAForcedFailoverGetsAVote() {
     order(HOUR, 0);
 
     assertThat(askVote(5, false)).contains(new Reply.DownState(false, "*", 0));
@@ -79,7 +79,7 @@ final class PausesTest {
   }
 
   @Test
-  void whoAsksWhetherAFailoverIsPossibleHearsOfIt() {
+  void theQuorumCheckReportsThePause() {
     assertThat(new QuorumCheck(3, true, true, subject.primary().restraint()).isPassed()).isTrue();
     order(HOUR, 0);
 

@@ -30,7 +30,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** For each replica the choice says why it is that one or is not, with the figures. */
+/** Replica selection, and the reason that it gives for each replica. */
 final class ReplicaSelectionTest {
 
   private static final long NOW = 100_000;
@@ -162,7 +162,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void everyExclusionIsToldWithItsFigures() {
+  void everyExclusionHasAReasonWithFigures() {
     List<String> told = new ArrayList<>();
     assertThat(reason(r -> r.downSince = NOW - 1_500))
         .isEqualTo(text(told, "subjectively down") + ", for 1500 ms");
@@ -232,7 +232,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void olderDataMayTakeOverFromAPrimaryWhoseProcessIsGone() {
+  void olderDataMayTakeOverFromAMasterWhoseProcessIsGone() {
     primaryGone = true;
     DataNode older = replica(r -> r.linkDownMillis = -1_000);
     DataNode newer =
@@ -247,7 +247,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void onlyALinkToThisPrimaryVouchesForDataOfAnotherStream() {
+  void onlyALinkToThisMasterVouchesForDataOfAnotherStream() {
     Consumer<Replica> foreign = r -> r.history = Optional.of(new History("feedbeef99", "", 5, -1));
     assertThat(
             reason(foreign.andThen(r -> r.follows = Optional.of(new Endpoint("10.0.0.7", 6379)))))
@@ -261,7 +261,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void whoForgotWhoseDataItHasIsTheLastResort() {
+  void aReplicaWithoutAReplicationIdIsTheLastResort() {
     primaryGone = true;
     Consumer<Replica> forgetful =
         r -> {
@@ -295,7 +295,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void whoKeptWhatThePrimaryLostGoesFirst() {
+  void aReplicaWithDataThatTheMasterLostComesFirst() {
     replica(r -> r.priority = 1);
     DataNode keeper =
         replica(
@@ -313,7 +313,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void whoIsNotTheBestHearsInWhat() {
+  void aPassedOverReplicaHasAReason() {
     DataNode best = replica(r -> r.priority = 10);
     replica(r -> {});
     Verdict chosen = verdicts().get(0);
@@ -325,7 +325,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void whoHasMoreGoesBeforePriorityIfAnOperatorWantsThat() {
+  void offsetOutranksPriorityIfConfigured() {
     DataNode preferred =
         replica(
             r -> {
@@ -348,7 +348,7 @@ final class ReplicaSelectionTest {
               r.offset = 700;
             });
     DataNode further = replica(r -> {});
-    long earliest = NOW - 20 - 5_000 - 10_000; // The report's age, the limit, one INFO period.
+    long earliest = NOW - 20 - 5_000 - 10_000; // The INFO's age, the limit, one INFO period.
     masterOffsets = sampled(earliest, 700);
     assertThat(verdicts().get(0).replica()).isEqualTo(preferred.address);
     for (OffsetLog log : List.of(sampled(earliest - 1, 700), sampled(NOW, 701), OffsetLog.EMPTY)) {
@@ -412,7 +412,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void equalsAreToldThatTheRunIdDecided() {
+  void theRunIdBreaksTies() {
     replica(r -> r.runId = "bbbb");
     replica(r -> r.runId = "aaaa");
     assertThat(passedOver())
@@ -427,7 +427,7 @@ final class ReplicaSelectionTest {
   }
 
   @Test
-  void theVerdictIsTheChoice() {
+  void theVerdictsMatchTheSelection() {
     replica(r -> r.priority = 0);
     replica(r -> r.offset = 700);
     replica(r -> {});

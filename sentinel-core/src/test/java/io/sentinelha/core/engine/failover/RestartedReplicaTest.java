@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A replica that was restarted reads again what it had, and until then its primary may have the
- * only copy: it does not take the place of one that only hangs.
+ * Until a restarted replica has caught up, the master may hold the only copy of some writes, so
+ * that replica must not replace a master that only hangs.
  */
 final class RestartedReplicaTest {
 
@@ -31,14 +31,14 @@ final class RestartedReplicaTest {
   }
 
   @Test
-  void itIsFitAsLongAsItWasNotRestarted() {
+  void eligibleWithoutARestart() {
     reportPrimary(5_000);
 
     assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
   }
 
   @Test
-  void itIsUnfitUntilItHasWhatThePrimaryHad() {
+  void ineligibleUntilItHasCaughtUp() {
     reportReplica("2", 10);
     assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
 
@@ -47,13 +47,13 @@ final class RestartedReplicaTest {
     reportReplica("2", 4_999);
     assertThat(judgement()).isEqualTo(Judgement.EXCLUDED);
 
-    reportPrimary(6_000); // What is written after its return does not matter.
+    reportPrimary(6_000); // Writes after its return do not matter.
     reportReplica("2", 5_000);
     assertThat(judgement()).isEqualTo(Judgement.CHOSEN);
   }
 
   @Test
-  void itMayReplaceAPrimaryThatIsGone() {
+  void itMayReplaceAMasterThatIsGone() {
     reportReplica("2", 10);
     Effect.Open open = subject.channel(Subject.PRIMARY);
     subject.feed(
@@ -63,7 +63,7 @@ final class RestartedReplicaTest {
   }
 
   @Test
-  void itIsFitWhereAnotherHasNoMore() {
+  void eligibleIfNoOtherReplicaHasMore() {
     Endpoint other = new Endpoint("10.0.0.3", 6379);
     reportPrimary(1_000, "\r\nslave1:ip=10.0.0.3,port=6379,state=online,offset=1,lag=0");
     subject.connect(other);

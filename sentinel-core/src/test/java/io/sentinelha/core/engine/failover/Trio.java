@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A primary and two replicas, whose answers a test gives to a supervisor that decides alone. */
+/** A single supervisor with a master and two replicas whose replies the test scripts. */
 final class Trio {
 
   static final Endpoint FIRST = new Endpoint("10.0.0.2", 6379);
@@ -41,7 +41,7 @@ final class Trio {
     REPLICAS.forEach(replica -> report(replica, LINKED));
   }
 
-  /** The node answers a ping, on a new connection if the last one was given up. */
+  /** The node answers a ping, on a new connection if the last one was closed. */
   void pong(Endpoint node, PingReply reply) {
     Effect.Open open = subject.channel(node);
     if (connected.add(open)) {
@@ -62,7 +62,7 @@ final class Trio {
             + STREAM);
   }
 
-  /** Lets time pass, while the replicas go on saying the same. */
+  /** Advances time while the replicas repeat the same INFO. */
   void pass(long millis, String lines, Runnable meanwhile) {
     for (long left = millis; left > 0; left -= 100) {
       subject.pass(100);

@@ -48,7 +48,7 @@ final class VotingTest {
   }
 
   @Test
-  void nobodyHearsOfAVoteBeforeItIsOnDisk() {
+  void aVoteIsSentOnlyAfterItIsSaved() {
     Subject subject = Subject.fresh().withSlowDisk();
 
     assertThat(subject.askVote(5, ALICE)).isEmpty();
@@ -78,7 +78,7 @@ final class VotingTest {
   }
 
   @Test
-  void aQuestionWithoutACandidateIsNoVoteAndMovesNoEpoch() {
+  void aQueryWithoutACandidateChangesNeitherVoteNorEpoch() {
     Subject subject = Subject.fresh();
 
     assertThat(subject.askVote(9, "*")).isEqualTo(vote("*", 0));
@@ -86,7 +86,7 @@ final class VotingTest {
   }
 
   @Test
-  void anUnknownPrimaryIsNotDownAndGetsNoVote() {
+  void anUnknownMasterIsNotDownAndGetsNoVote() {
     Subject subject = Subject.fresh();
 
     Optional<Reply> reply =
@@ -98,7 +98,7 @@ final class VotingTest {
 
   @ParameterizedTest
   @ValueSource(longs = {-1, Long.MIN_VALUE, Long.MAX_VALUE, 1L << 62, (1L << 32) + 1})
-  void anEpochThatCannotBeDoesNotPoisonTheGroup(long epoch) {
+  void anImplausibleEpochIsIgnored(long epoch) {
     Subject subject = Subject.fresh();
 
     assertThat(subject.askVote(epoch, ALICE)).isEqualTo(vote("*", 0));
@@ -107,7 +107,7 @@ final class VotingTest {
   }
 
   @Test
-  void votesForDifferentPrimariesAreIndependent() {
+  void votesForDifferentMastersAreIndependent() {
     DurableState one = Subject.state(Epoch.ZERO, Epoch.ZERO);
     DurableState.Primary first = one.primaries().get(0);
     DurableState.Primary second =

@@ -1,4 +1,4 @@
-/** The rules of a failover, one by one. */
+/** Unit tests of the failover rules. */
 @NullMarked
 package io.sentinelha.core.engine.failover;
 

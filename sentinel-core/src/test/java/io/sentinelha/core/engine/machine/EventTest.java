@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The engine knows every event, also about links and primaries that it does not know. */
+/** The engine handles every event type, even for unknown links and masters. */
 final class EventTest {
 
   private static final Map<Class<?>, Object> VALUES =

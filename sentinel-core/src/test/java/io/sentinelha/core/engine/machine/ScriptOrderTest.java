@@ -7,7 +7,7 @@ import io.sentinelha.core.engine.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who wants to be told by a script is told of warnings about that primary, in their order. */
+/** When the notification and client reconfiguration scripts are run, and with which arguments. */
 final class ScriptOrderTest {
 
   private final Subject subject = Subject.fresh();
@@ -35,7 +35,7 @@ final class ScriptOrderTest {
   }
 
   @Test
-  void anEmptyPathMeansNone() {
+  void anEmptyPathDisablesTheScript() {
     set("notification-script", "/n");
     set("notification-script", "");
     subject.alone().pass(1_100);
@@ -44,7 +44,7 @@ final class ScriptOrderTest {
   }
 
   @Test
-  void aSwitchOfAnotherRunsTheScriptForClients() {
+  void aPeersFailoverRunsTheReconfigScript() {
     set("client-reconfig-script", "/c");
     subject.connect(Subject.PRIMARY);
     subject.tell(Subject.PRIMARY, "role:master\r\nslave0:ip=10.0.0.2,port=6379");

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The first moments of a watch. */
+/** Failure detection right after the start. */
 class StartTest {
 
   private static final PrimarySettings SETTINGS = PrimarySettings.defaults(2);
 
   @Test
-  void slowStartOfTheProcessIsNobodysSilence() {
+  void aSlowStartDoesNotCountAsATimeout() {
     Engine engine = new Engine(watching(), 26379, new SplittableRandom(1), 0);
     long late = SETTINGS.downAfterMillis() + 1;
 
@@ -27,7 +27,7 @@ class StartTest {
   }
 
   @Test
-  void whoWasNeverTriedIsNotSilent() {
+  void aNodeIsNotDownBeforeTheFirstConnectionAttempt() {
     Engine engine = new Engine(watching(), 26379, new SplittableRandom(1), 0);
     engine.step(0, new Event.Started());
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 
-/** One engine by itself: events in, effects out, and a disk that answers when told to. */
+/** Drives one engine in a test: feeds events, collects effects and simulates the disk. */
 public final class Subject {
 
   public static final String ME = "0".repeat(40);
@@ -40,7 +40,7 @@ public final class Subject {
     return new Subject(state(Epoch.ZERO, Epoch.ZERO));
   }
 
-  /** A state with one primary and nobody else known. */
+  /** A state with one master and no replicas or peers. */
   public static DurableState state(Epoch current, Epoch leader) {
     return state(current, leader, 1_000);
   }
@@ -80,7 +80,7 @@ public final class Subject {
     return this;
   }
 
-  /** Nobody can be reached, now or later. */
+  /** Makes every connection attempt fail. */
   public Subject alone() {
     isAlone = true;
     List.copyOf(effects).forEach(this::refuse);
@@ -110,7 +110,7 @@ public final class Subject {
     }
   }
 
-  /** Lets time pass as the shell would: the engine is woken when it asked to be. */
+  /** Advances time like the runtime, waking the engine at its deadlines. */
   public void pass(long millis) {
     long end = now + millis;
     while (now < end) {
@@ -123,13 +123,13 @@ public final class Subject {
     return now;
   }
 
-  /** Time jumps without the engine being woken, as when the process is stopped. */
+  /** Advances time without waking the engine, as when the process is stalled. */
   public void sleepThrough(long millis) {
     now += millis;
     feed(new Event.Tick());
   }
 
-  /** Puts an order or a question, and returns the answer if it came at once. */
+  /** Sends a command and returns its reply, if that is immediate. */
   public Optional<Reply> ask(LongFunction<Event> question) {
     long id = ++lastRequest;
     feed(question.apply(id));
@@ -164,7 +164,7 @@ public final class Subject {
     feed(new Event.SaveFailed(lastSave().version(), "disk full"));
   }
 
-  /** Names and details of what was announced, in order. */
+  /** The names and payloads of the published events, in order. */
   public List<String> announced() {
     return effects.stream()
         .filter(Effect.Announce.class::isInstance)
@@ -173,7 +173,7 @@ public final class Subject {
         .toList();
   }
 
-  /** The last order to open a command connection to a node. */
+  /** The last effect that opens a command connection to a node. */
   public Effect.Open channel(Endpoint node) {
     return effects.stream()
         .filter(Effect.Open.class::isInstance)
@@ -188,14 +188,14 @@ public final class Subject {
     feed(new Event.ChannelOpened(open.link(), open.kind(), open.attempt(), "10.0.0.8"));
   }
 
-  /** Answers a question for INFO in a node's place. */
+  /** Replies to INFO on behalf of a node. */
   public void tell(Endpoint node, String info) {
     Effect.Open open = channel(node);
     Optional<NodeInfo> report = Optional.of(NodeInfo.parse(info + "\r\n"));
     feed(new Event.InfoAnswered(open.link(), open.attempt(), report));
   }
 
-  /** What a choice would make of each replica at this moment. */
+  /** The result of replica selection at this moment. */
   public List<Account.Verdict> verdicts() {
     return engine.judgeReplicas(NAME);
   }

@@ -1,4 +1,4 @@
-/** One engine by itself, without a world around it. */
+/** Tests of a single engine, without the simulation. */
 @NullMarked
 package io.sentinelha.core.engine.machine;
 

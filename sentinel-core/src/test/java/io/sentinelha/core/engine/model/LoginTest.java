@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a connection began with, its login and the names of commands, and when that changes. */
+/** When a link reconnects because of its credentials or renamed commands. */
 final class LoginTest {
 
   private static final int RETRY_MILLIS = 1_000;
@@ -22,7 +22,7 @@ final class LoginTest {
   private final Subject subject = new Subject(Subject.state(10_000));
 
   @Test
-  void whoeverDemandsALoginIsDisconnectedAndAskedAgainOnANewConnection() {
+  void anAuthenticationErrorCausesAReconnect() {
     Effect.Open first = lastOpen(ChannelKind.COMMAND);
     opened(first);
     opened(lastOpen(ChannelKind.PUBSUB));
@@ -57,7 +57,7 @@ final class LoginTest {
   }
 
   @Test
-  void aRenamedCommandHoldsFromTheNextOneOn() {
+  void aRenamedCommandAppliesFromTheNextRequest() {
     Effect.Open first = lastOpen(ChannelKind.COMMAND);
     opened(first);
     answered(first, Event.PingReply.PONG);
@@ -73,7 +73,7 @@ final class LoginTest {
   }
 
   @Test
-  void aPeerThatWasNeverHeardIsSilentSinceItBecameKnown() {
+  void aPeerWithoutAHelloIsSilentSinceItsDiscovery() {
     DurableState plain = Subject.state(10_000);
     DurableState.Primary primary = plain.primaries().get(0);
     Subject restarted =

@@ -11,8 +11,8 @@ import io.sentinelha.quorum.Epoch;
 import org.junit.jupiter.api.Test;
 
 /**
- * When clients are told that a node is disconnected. They leave such a node alone, and those that
- * wait for events do not look again: a connection that is merely renewed must not show.
+ * When a node is shown as disconnected. Clients then avoid it and may not check again, so a brief
+ * reconnect must not show.
  */
 final class LostLinkTest {
 
@@ -47,7 +47,7 @@ final class LostLinkTest {
   }
 
   @Test
-  void aConnectionThatIsCutBeforeAnythingCameIsLost() {
+  void aConnectionClosedBeforeAnyReplyIsLost() {
     opened(first);
     closed(first, Event.Cause.RESET);
 
@@ -55,7 +55,7 @@ final class LostLinkTest {
   }
 
   @Test
-  void aConnectionThatIsCutAndMadeAnewWasNotLost() {
+  void aQuickReconnectIsNotALoss() {
     served(first);
     subject.pass(RENEWAL_MILLIS);
     closed(first, Event.Cause.RESET);
@@ -70,7 +70,7 @@ final class LostLinkTest {
   }
 
   @Test
-  void aConnectionThatIsCutAndNotMadeAnewIsLost() {
+  void aFailedReconnectIsALoss() {
     served(first);
     subject.pass(RENEWAL_MILLIS);
     closed(first, Event.Cause.RESET);
@@ -81,7 +81,7 @@ final class LostLinkTest {
   }
 
   @Test
-  void aConnectionThatIsGivenUpBecauseNothingComesIsLost() {
+  void aStuckConnectionIsLost() {
     opened(first);
     long given = subject.effects.stream().filter(Effect.Close.class::isInstance).count();
 

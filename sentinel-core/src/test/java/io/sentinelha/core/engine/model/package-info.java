@@ -1,4 +1,4 @@
-/** What the engine knows of its links. */
+/** Tests of the engine's links. */
 @NullMarked
 package io.sentinelha.core.engine.model;
 

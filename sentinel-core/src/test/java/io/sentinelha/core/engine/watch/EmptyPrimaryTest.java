@@ -9,7 +9,7 @@ import io.sentinelha.core.engine.machine.Subject;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary that came back without its data is down as long as all replicas in reach refuse it. */
+/** A master that restarted empty is down as long as all reachable replicas refuse to sync. */
 final class EmptyPrimaryTest {
 
   private static final Endpoint ONE = new Endpoint("10.0.0.2", 6379);
@@ -40,7 +40,7 @@ final class EmptyPrimaryTest {
   }
 
   @Test
-  void itIsUpAsSoonAsOneFollowsItAgain() {
+  void itIsUpOnceAReplicaSyncsFromIt() {
     report(ONE, REFUSED);
     report(TWO, REFUSED);
     report(ONE, LINKED);
@@ -50,21 +50,21 @@ final class EmptyPrimaryTest {
   }
 
   @Test
-  void oneThatDoesNotRefuseItIsEnough() {
+  void oneReplicaThatAcceptsItKeepsItUp() {
     report(ONE, REFUSED);
 
     assertThat(subject.primary().node().isDown()).isFalse();
   }
 
   @Test
-  void oneThatKnowsOfLostWritesIsEnough() {
+  void oneReplicaThatReportsLostWritesMarksItDown() {
     report(ONE, "\r\nmaster_link_status:down\r\nmaster_lost_writes:1");
 
     assertThat(subject.primary().node().isDown()).isTrue();
   }
 
   @Test
-  void onesThatMerelyLostTheirLinkDoNotRefuse() {
+  void aLostLinkIsNotARefusal() {
     report(ONE, "\r\nmaster_link_status:down");
     report(TWO, "\r\nmaster_link_status:down");
 
@@ -72,7 +72,7 @@ final class EmptyPrimaryTest {
   }
 
   @Test
-  void whoCannotBeReachedIsNotCounted() {
+  void anUnreachableReplicaIsNotCounted() {
     Effect.Open lost = subject.channel(TWO);
     subject.feed(
         new Event.ChannelClosed(lost.link(), lost.kind(), lost.attempt(), Event.Cause.RESET));
@@ -82,7 +82,7 @@ final class EmptyPrimaryTest {
   }
 
   @Test
-  void whoRefusesAnotherPrimaryIsNotCounted() {
+  void aReplicaOfAnotherMasterIsNotCounted() {
     report(ONE, OTHER, REFUSED);
     report(TWO, OTHER, REFUSED);
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary whose guard is not what it should be, whatever is done about it. */
+/** Enforcement of the guard on a master that does not keep the settings. */
 final class GuardRepairTest {
 
   private static final Guard WANTED = new Guard(1, 2);
@@ -54,7 +54,7 @@ final class GuardRepairTest {
   }
 
   @Test
-  void whatDoesNotTakeIsRepeatedOnceASecondAndNoOftener() {
+  void anIneffectiveCorrectionIsRetriedOnceASecond() {
     for (int i = 0; i < 5_000; i++) {
       subject.feed(new Event.GuardRead(channel.link(), channel.attempt(), Optional.of(Guard.OFF)));
       subject.feed(

@@ -92,7 +92,7 @@ final class HelloHandlerTest {
         "10.0.1.2,26379,x,9223372036854775807,p,10.0.0.1,6379,0",
         "10.0.1.2,26379,x,0,p,10.0.0.2,6379,9223372036854775807"
       })
-  void whatIsNoSoundHelloForAKnownPrimaryChangesNothing(String payload) {
+  void malformedHellosAndUnknownMastersAreIgnored(String payload) {
     Subject subject = Subject.fresh();
     SupervisorView before = subject.view();
 
@@ -116,7 +116,7 @@ final class HelloHandlerTest {
   }
 
   @Test
-  void onlyAStrictlyHigherConfigurationMovesThePrimary() {
+  void onlyAStrictlyHigherConfigurationMovesTheMaster() {
     Subject subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 0, 2, 0));
@@ -134,7 +134,7 @@ final class HelloHandlerTest {
   }
 
   @Test
-  void theFormerPrimaryIsKeptAsAReplica() {
+  void theFormerMasterIsKeptAsAReplica() {
     Subject subject = withReplicas();
 
     tell(subject, hello(PEER, 2, 1, 2, 1));
@@ -181,7 +181,7 @@ final class HelloHandlerTest {
   }
 
   @Test
-  void nothingThatIsNotOnDiskIsSpokenOfAsTheNewEpoch() {
+  void aNewEpochIsAnnouncedOnlyAfterItIsSaved() {
     Subject subject = Subject.fresh().withSlowDisk();
 
     tell(subject, hello(PEER, 2, 7, 1, 0));

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that are known by host names, while others speak of them by address, and the reverse. */
+/** Nodes that are known by host name while peers and INFO use their address, and the reverse. */
 final class HostNamesTest {
 
   private static final Endpoint PRIMARY = new Endpoint("redis-1", 6379);
@@ -51,7 +51,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aReplicaThatFollowsTheAddressFollowsTheName() {
+  void aReplicaOfTheAddressIsAReplicaOfTheName() {
     Subject subject = subject(false);
     leads(subject, PRIMARY, "10.0.0.1");
     subject.connect(PRIMARY);
@@ -70,7 +70,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void peersAreToldWhatTheyCanUnderstand() {
+  void peersGetAddressesUnlessNamesAreAnnounced() {
     Subject addresses = subject(false);
     leads(addresses, PRIMARY, "10.0.0.1");
     assertThat(addresses.primary().address().host()).isEqualTo("10.0.0.1");
@@ -81,7 +81,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aPrimaryThatReturnsWithAnotherAddressIsTheSameAndClientsAreTold() {
+  void aMasterThatReturnsWithAnotherAddressIsTheSameAndClientsAreTold() {
     Subject subject = subject(false);
     leads(subject, PRIMARY, "10.0.0.1");
     subject.connect(PRIMARY);
@@ -94,7 +94,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aQuestionAboutTheAddressIsAboutTheNamedPrimary() {
+  void aQuestionAboutTheAddressIsAboutTheNamedMaster() {
     Subject subject = subject(false).alone();
     leads(subject, PRIMARY, "10.0.0.1");
     subject.pass(2_000);
@@ -106,7 +106,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aNewerConfigurationThatNamesTheSameMachineMovesNobody() {
+  void aNewerConfigurationForTheSameMachineIsNoSwitch() {
     Subject subject = subject(false);
     leads(subject, PRIMARY, "10.0.0.1");
     subject.feed(new Event.HelloTold(hello("10.0.0.1", 1)));
@@ -132,7 +132,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void aSwitchToAnUnknownNameWaitsUntilItIsClearWhoIsMeant() {
+  void aSwitchToAnUnknownNameWaitsForTheLookup() {
     Subject subject = subject(false, new Endpoint("10.0.0.2", 6379));
     leads(subject, PRIMARY, "10.0.0.1");
     subject.feed(new Event.HelloTold(hello("redis-2", 1)));
@@ -186,7 +186,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void whoseNameNeverLedAnywhereIsNotFoundDown() {
+  void aNodeWhoseNameNeverResolvedIsNotMarkedDown() {
     Subject subject = subject(false);
     Effect.Open open = subject.channel(PRIMARY);
     subject.feed(
@@ -197,7 +197,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void whereANameLedIsRemembered() {
+  void resolvedAddressesAreSaved() {
     Subject subject = subject(false);
     leads(subject, PRIMARY, "10.0.0.1");
     subject.feed(new Event.LookedUp("somebody-else", Optional.of("10.0.0.7")));
@@ -207,7 +207,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void namesOfOthersAreNothingUnlessTheyAreToBeTaken() {
+  void namesAreIgnoredWithoutResolveHostnames() {
     Subject subject = Subject.fresh();
     subject.feed(new Event.HelloTold(hello("redis-2", 1)));
     subject.connect(Subject.PRIMARY);
@@ -240,7 +240,7 @@ final class HostNamesTest {
   }
 
   @Test
-  void whoAnswersAtTheLastAddressOfANameThatIsGoneIsNotMadeAReplica() {
+  void aServerAtTheAddressOfAnUnresolvableNameIsNotReconfigured() {
     Subject subject = subject(true, REPLICA);
     leads(subject, PRIMARY, "10.0.0.1");
     leads(subject, REPLICA, "10.0.0.2");
@@ -248,16 +248,16 @@ final class HostNamesTest {
     subject.connect(PRIMARY);
     subject.connect(REPLICA);
 
-    bothSayThatTheyLead(subject);
+    bothReportTheMasterRole(subject);
     assertThat(subject.announced()).noneMatch(line -> line.startsWith("+convert-to-slave"));
     assertThat(subject.effects).contains(new Effect.LookUp("redis-2"));
 
     leads(subject, REPLICA, "10.0.0.2");
-    bothSayThatTheyLead(subject);
+    bothReportTheMasterRole(subject);
     assertThat(subject.announced()).anyMatch(line -> line.startsWith("+convert-to-slave"));
   }
 
-  private static void bothSayThatTheyLead(Subject subject) {
+  private static void bothReportTheMasterRole(Subject subject) {
     for (int look = 0; look < 40; look++) {
       for (Endpoint node : List.of(PRIMARY, REPLICA)) {
         Effect.Open channel = subject.channel(node);

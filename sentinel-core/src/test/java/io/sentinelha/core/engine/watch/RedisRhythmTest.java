@@ -20,13 +20,14 @@ final class RedisRhythmTest {
     " 1015, 2000, 1015, they have time enough",
     "  515,  500,  720, a short patience needs more of it",
   })
-  void newsWaitsUntilTheNextAttemptComesInTime(long now, long downAfter, long good, String why) {
+  void theAnnouncementWaitsUntilTheNextReconnectIsInTime(
+      long now, long downAfter, long good, String why) {
     assertThat(RedisRhythm.nextGoodMoment(now, 0, downAfter)).as(why).isEqualTo(good);
   }
 
   @ParameterizedTest
   @CsvSource({"1015", "60000"})
-  void whereNoConnectionBrokeThereIsNothingToWaitFor(long now) {
+  void noDelayIfNoConnectionBroke(long now) {
     assertThat(RedisRhythm.nextGoodMoment(now, Times.NEVER, 1_000)).isEqualTo(now);
   }
 }

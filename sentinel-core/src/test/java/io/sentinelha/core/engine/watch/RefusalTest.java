@@ -12,7 +12,7 @@ import io.sentinelha.quorum.Epoch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Refused connections as evidence, with a period of 300 ms. */
+/** Failure detection by refused connections, with a period of 300 ms. */
 final class RefusalTest {
 
   private static final int PERIOD_MILLIS = 300;
@@ -40,7 +40,7 @@ final class RefusalTest {
   }
 
   @Test
-  void whoeverIsRefusedAgainAndAgainForThePeriodIsDown() {
+  void continuousRefusalsForThePeriodMarkTheMasterDown() {
     serveOnceAndReset();
 
     refuseFor(PERIOD_MILLIS - 50);

@@ -1,4 +1,4 @@
-/** The rules of watching, one by one. */
+/** Unit tests of the monitoring rules. */
 @NullMarked
 package io.sentinelha.core.engine.watch;
 
