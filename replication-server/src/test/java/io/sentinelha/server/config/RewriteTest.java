@@ -152,7 +152,7 @@ final class RewriteTest {
   }
 
   @Test
-  void usersThatSomebodyDefinedBesideTheirFileAreRefused() throws Exception {
+  void userLinesTogetherWithAnAclFileAreRefused() throws Exception {
     Path users = folder.resolve("users.acl");
     Files.writeString(users, "");
     Path file = folder.resolve("redis.conf");

@@ -23,7 +23,7 @@ final class ServerConfigTest {
   @TempDir Path folder;
 
   @Test
-  void everyMistakeIsToldWithFileLineDirectiveAndRule() throws Exception {
+  void everyErrorNamesFileLineDirectiveAndRule() throws Exception {
     Path file = folder.resolve("redis.conf");
     Files.writeString(
         file, "# a comment\nport 0\nno-such-thing 1\nmaxclients many\nbind \"127.0.0.1\ntimeout\n");
@@ -80,7 +80,7 @@ final class ServerConfigTest {
   }
 
   @Test
-  void aFileThatIsNotThereIsToldOf() {
+  void aMissingFileIsReported() {
     String missing = folder.resolve("missing.conf").toString();
     assertThatThrownBy(() -> DataServer.start(ServerConfig.of(List.of(missing)), status -> {}))
         .isInstanceOf(ConfigException.class)
@@ -116,7 +116,7 @@ final class ServerConfigTest {
   }
 
   @Test
-  void valuesThatWereHardlyMeantAreWarnedOfWithoutBeingShown() throws IOException {
+  void suspiciousValuesCauseWarningsThatHideThem() throws IOException {
     Path file = folder.resolve("redis.conf");
     Files.writeString(file, "requirepass secret7\u3000\nmasterauth \u201csecret7\u201d\nport 0");
     assertThat(ServerConfig.of(List.of(file.toString())).warnings())
@@ -146,7 +146,7 @@ final class ServerConfigTest {
   }
 
   @Test
-  void directivesWithoutEffectAreTakenUnlessSomebodyReliesOnThem() throws IOException {
+  void unsupportedDirectivesAreAcceptedUnlessIgnoringThemIsUnsafe() throws IOException {
     assertThat(
             problems(
                 """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Environment variables that say what lines about the cluster say. */
+/** Cluster directives given as environment variables. */
 class ClusterEnvironmentTest {
 
   private static final String MEMBER =
@@ -25,7 +25,7 @@ class ClusterEnvironmentTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -35,7 +35,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void n5TheEnvironmentBeatsTheFile() throws ConfigException {
+  void theEnvironmentBeatsTheFile() throws ConfigException {
     ClusterSettings cluster =
         cluster(
             MEMBER + "cluster.retry 1s\ncluster.discovery dns\n",
@@ -60,7 +60,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void m21ARenameInTheEnvironmentIsARename() throws ConfigException {
+  void aRenameInTheEnvironmentIsARename() throws ConfigException {
     assertThat(cluster(MEMBER, Map.of("SENTINEL_NODE__NAME", "sup2@10.0.0.1")).self())
         .isEqualTo(NodeName.parse("sup2@10.0.0.1"));
   }
@@ -71,7 +71,7 @@ class ClusterEnvironmentTest {
     "SENTINEL_NODE__NAME, SENTINEL_CLUSTER__SECRET",
     "SENTINEL_NODE__NAME, SENTINEL_CLUSTER_SECRET",
   })
-  void n5NameAndSecretHaveTwoSpellings(String name, String secret) throws ConfigException {
+  void nameAndSecretHaveTwoSpellings(String name, String secret) throws ConfigException {
     ClusterSettings cluster = cluster("", Map.of(name, "a@h.x", secret, "it's \"a\" b\\c #16"));
 
     assertThat(cluster.self()).isEqualTo(NodeName.parse("a@h.x"));
@@ -79,7 +79,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void n5TwoSpellingsThatDifferAreAnError() {
+  void twoSpellingsThatDifferAreAnError() {
     home.withEnvironment(
         Map.of(
             "SENTINEL_NODE_NAME", "a@h.x",
@@ -95,7 +95,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void twoSpellingsThatAgreeAreNone() throws ConfigException {
+  void twoSpellingsThatAgreeAreAccepted() throws ConfigException {
     Map<String, String> both =
         Map.of("SENTINEL_NODE_NAME", "a@h.x", "SENTINEL_NODE__NAME", "a@h.x");
 
@@ -110,7 +110,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void anEmptyVariableSaysNothing() throws ConfigException {
+  void anEmptyVariableIsIgnored() throws ConfigException {
     Map<String, String> empty =
         Map.of("SENTINEL_NODE__NAME", "", "SENTINEL_CLUSTER__DISCOVERY", "");
 
@@ -154,7 +154,7 @@ class ClusterEnvironmentTest {
   }
 
   @Test
-  void variablesOfTheLauncherAreNone() throws ConfigException {
+  void launcherVariablesAreIgnored() throws ConfigException {
     home.withEnvironment(
         Map.of(
             "SENTINEL_JAVA", "/usr/bin/java",

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What lines about the cluster come to. */
+/** Parsing of valid cluster directives. */
 class ClusterLinesTest {
 
   private static final String SECRET = "correct horse battery";
@@ -33,7 +33,7 @@ class ClusterLinesTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -42,13 +42,13 @@ class ClusterLinesTest {
   }
 
   @Test
-  void withoutALineAboutItThereIsNoCluster() throws ConfigException {
+  void thereIsNoClusterByDefault() throws ConfigException {
     assertThat(home.readText("port 5\ncluster-enabled no").server().cluster()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"sup1@10.0.0.1", "worker-1", "''"})
-  void aNameAloneMakesNone(String name) throws ConfigException {
+  void aNodeNameAloneEnablesNoCluster(String name) throws ConfigException {
     assertThat(home.readText("node.name " + name).server().cluster()).isEmpty();
     assertThat(home.warnings("node.name " + name))
         .containsExactly(
@@ -83,7 +83,7 @@ class ClusterLinesTest {
   }
 
   @Test
-  void standardValuesAreThoseThatHold() throws ConfigException {
+  void documentedDefaultsAreTheActualDefaults() throws ConfigException {
     StringBuilder lines = new StringBuilder();
     Directives.all().stream()
         .filter(directive -> directive.isAboutCluster() && !directive.standard().isEmpty())
@@ -141,7 +141,7 @@ class ClusterLinesTest {
     "4S, 4, 4",
     "1d1m, 86460, 86460",
   })
-  void healingAndCleaningAreSwitchedOrTimed(String value, long heal, long clean)
+  void autohealAndAutocleanTakeASwitchOrADuration(String value, long heal, long clean)
       throws ConfigException {
     ClusterSettings cluster = cluster("cluster.autoheal " + value + "\ncluster.autoclean " + value);
 
@@ -264,7 +264,7 @@ class ClusterLinesTest {
   }
 
   @Test
-  void k7KubernetesIsReadWithItsDefaultNamespaceOrAnother() throws ConfigException {
+  void kubernetesIsReadWithItsDefaultNamespaceOrAnother() throws ConfigException {
     String start =
         """
         cluster.discovery k8s
@@ -323,7 +323,7 @@ class ClusterLinesTest {
     "1a, 4370",
     "n61165, 65535",
   })
-  void n1ThePortFollowsFromTheName(String name, int port) {
+  void thePortFollowsFromTheName(String name, int port) {
     assertThat(BusPorts.DEFAULT.computed(new NodeName(name, "10.0.0.1", 0))).hasValue(port);
     assertThat(BusPorts.DEFAULT.computed(new NodeName(name, "10.0.0.1", 5))).hasValue(5);
   }
@@ -374,7 +374,7 @@ class ClusterLinesTest {
 
     assertThat(home.text("sentinel.conf"))
         .contains("cluster.autoclean 1h")
-        .doesNotContain("min-members"); // Redis would refuse a line that nobody has put there.
+        .doesNotContain("min-members"); // No line is added, because Redis would reject it.
     assertThat(home.read().server().cluster()).contains(changed);
     assertThat(changed.autoclean()).isEqualTo(Duration.ofHours(1));
     assertThat(changed.autocleanMinMembers()).isEqualTo(5);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each mistake in lines about the cluster is named once, with its place and what to do. */
+/** Each error in a cluster directive is reported once, with its location and a remedy. */
 class ClusterMistakesTest {
 
   private static final String MEMBER =
@@ -24,12 +24,12 @@ class ClusterMistakesTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
   @Test
-  void everythingThatIsMissingIsSaidAtOnce() {
+  void allMissingDirectivesAreReportedAtOnce() {
     assertThat(home.problems("port 5\ncluster.discovery dns\n"))
         .containsExactly(
             "sentinel.conf:2: node.name must be given in a cluster: add 'node.name <Name@Host>',"
@@ -48,14 +48,14 @@ class ClusterMistakesTest {
 
   @ParameterizedTest
   @CsvSource({"mcast, 1", "etcd, 2", "k8s, 4"})
-  void whatASearchCannotDoWithoutMustBeGiven(String search, int missing) {
+  void eachDiscoveryMethodRequiresItsDirectives(String search, int missing) {
     assertThat(home.problems(MEMBER + "cluster.discovery " + search))
         .hasSize(missing)
         .allMatch(problem -> problem.contains("must be given with cluster.discovery " + search));
   }
 
   @Test
-  void whatTheEnvironmentOfAnotherMachineMayGiveIsNoFaultOfTheFile() throws ConfigException {
+  void missingDirectivesAreWarningsForAnotherHost() throws ConfigException {
     home.with(Home.MAIN, "cluster.discovery static\n");
     SentinelConfig config = SentinelConfig.readElsewhere(home.source(), () -> Home.ID);
 
@@ -127,7 +127,7 @@ class ClusterMistakesTest {
         "sup1@10.0.0.1:99999; invalid port: 99999",
         "sup1@10.0.0.300; must have an IP address or a full host name after the '@'",
       })
-  void n5ANameThatOthersCannotUseIsRefused(String name, String rule) {
+  void aNameThatOthersCannotUseIsRefused(String name, String rule) {
     assertThat(home.problems("node.name " + name + "\ncluster.secret correct-horse-battery"))
         .singleElement()
         .asString()
@@ -137,7 +137,7 @@ class ClusterMistakesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n65535", "n99999999999999999999", "n61166"})
-  void n1ANumberThatLeadsBeyondThePortsIsRefused(String name) {
+  void aNumberThatLeadsBeyondThePortsIsRefused(String name) {
     String line = "node.name " + name + "@10.0.0.1\n";
 
     assertThat(home.problems(line + "cluster.secret correct-horse-battery"))
@@ -181,7 +181,7 @@ class ClusterMistakesTest {
         "a; sup2@10.0.0.1; must begin with 'sup1@': peers derive its name from"
             + " cluster.dns.app: got sup2@10.0.0.1",
       })
-  void dn7ANameThatDnsDoesNotLeadToIsRefused(String type, String name, String rule) {
+  void aNameThatDnsDoesNotLeadToIsRefused(String type, String name, String rule) {
     String lines =
         """
         node.name %s
@@ -213,7 +213,7 @@ class ClusterMistakesTest {
             + " that ends in .sups.default.x.local after the '@': peers derive its name from"
             + " 'cluster.k8s.address_type hostname': got sup@p.default.x.local",
       })
-  void k1ANameThatKubernetesDoesNotGiveIsRefused(
+  void aNameThatKubernetesDoesNotGiveIsRefused(
       String type, String suffix, String name, String expected) {
     String lines =
         """
@@ -233,7 +233,7 @@ class ClusterMistakesTest {
   }
 
   @Test
-  void aTokenIsNotSentInTheClearUnlessToldSo() throws ConfigException {
+  void aTokenIsSentInClearTextOnlyIfAllowed() throws ConfigException {
     String lines =
         """
         cluster.discovery k8s
@@ -311,7 +311,7 @@ class ClusterMistakesTest {
   }
 
   @Test
-  void numbersThatLetAPartActAloneAreWarnedOf() throws ConfigException {
+  void thresholdsThatAllowASplitBrainCauseAWarning() throws ConfigException {
     assertThat(
             home.warnings(
                 MEMBER
@@ -374,7 +374,7 @@ class ClusterMistakesTest {
   }
 
   @Test
-  void aLineThatIsSaidAgainIsWarnedOf() throws ConfigException {
+  void anOverriddenLineCausesAWarning() throws ConfigException {
     String lines = "cluster.discovery static\ncluster.static.seeds sup1@10.0.0.1\n";
 
     assertThat(home.warnings(MEMBER + lines + "cluster.static.seeds sup1@10.0.0.1"))

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Configurations and changes to them, drawn at random. */
+/** Generates random configurations and state changes. */
 final class Configurations {
 
   private static final List<String> NAMES =
@@ -123,7 +123,7 @@ final class Configurations {
     return state(id(), new Epoch(100 + random.nextInt(9)), identity, primaries);
   }
 
-  /** Where host names are used they are taken, and some of them were found. */
+  /** Using host names enables resolving, and some names have a known address. */
   private DurableState state(
       String id, Epoch epoch, DurableState.Identity identity, List<Primary> primaries) {
     boolean usesNames = primaries.stream().anyMatch(Primary::usesNames);
@@ -225,7 +225,7 @@ final class Configurations {
         old.name(), old.address(), old.configEpoch(), old.leaderEpoch(), settings, replicas, peers);
   }
 
-  /** Epochs of a primary that is still watched only rise. */
+  /** The epochs of a monitored master never decrease. */
   private static List<Primary> epochsNotFalling(List<Primary> primaries, DurableState before) {
     return primaries.stream()
         .map(
@@ -247,7 +247,7 @@ final class Configurations {
         .toList();
   }
 
-  /** Files and arguments that say a state, in any order and anywhere. */
+  /** Spreads the lines of a state over files and arguments, in random order. */
   record Layout(String main, String included, List<String> arguments) {}
 
   Layout layout(DurableState state) {

@@ -20,7 +20,7 @@ class DefaultUserTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -29,7 +29,7 @@ class DefaultUserTest {
   }
 
   @Test
-  void everybodyIsLetInWithoutAnyLine() throws ConfigException {
+  void noPasswordIsNeededByDefault() throws ConfigException {
     assertThat(user("")).isEqualTo(DefaultUser.OPEN);
     assertThat(user("").accepts("anything")).isTrue();
   }
@@ -98,7 +98,7 @@ class DefaultUserTest {
   }
 
   @Test
-  void whoLocksEverybodyOutIsWarned() throws ConfigException {
+  void lockingOutAllUsersCausesAWarning() throws ConfigException {
     assertThat(home.warnings("user default off"))
         .containsExactly(
             "sentinel.conf:1: user lines leave no user who can log in: give one user 'on'"

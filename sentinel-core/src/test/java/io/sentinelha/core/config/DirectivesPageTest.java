@@ -8,16 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The page about directives for operators says what the code says. */
+/** Checks that docs/directives.md matches the directive table. */
 class DirectivesPageTest {
 
   private static final String BEGIN = "<!-- generated: begin -->\n";
   private static final String END = "<!-- generated: end -->\n";
   private static final String REMEDY =
-      "docs/directives.md is out of date; write its tables anew with: mvn -pl sentinel-core test"
+      "docs/directives.md is out of date; regenerate its tables with: mvn -pl sentinel-core test"
           + " -Dtest=DirectivesPageTest -Ddocs.update=true";
 
-  /** Tests run in the folder of their module, beside the documentation. */
+  /** Tests run in their module's directory, next to the documentation. */
   private static final Path PAGE = Path.of("..", "docs", "directives.md");
 
   @Test

@@ -50,7 +50,7 @@ class DirectivesTest {
   }
 
   @Test
-  void standardValuesAreThoseThatHold() throws ConfigException {
+  void documentedDefaultsAreTheActualDefaults() throws ConfigException {
     Home home = new Home(folder);
     SentinelConfig plain = home.readText(Home.ORDERS);
     StringBuilder lines = new StringBuilder(Home.ORDERS);

@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 
-/** A folder with configuration files, and the usual questions to ask about them. */
+/** A temporary directory of configuration files, with helpers to write and load them. */
 final class Home {
 
   static final String ID = "0123456789abcdef0123456789abcdef01234567";
@@ -76,14 +76,14 @@ final class Home {
     return with(MAIN, content).read(arguments);
   }
 
-  /** The one primary of a configuration. */
+  /** The only master of a configuration. */
   DurableState.Primary primary(String content) throws ConfigException {
     List<DurableState.Primary> all = readText(content).state().primaries();
     assertThat(all).hasSize(1);
     return all.get(0);
   }
 
-  /** What is wrong with a configuration. */
+  /** The errors of a configuration. */
   List<String> problems(String content, String... arguments) {
     with(MAIN, content);
     ConfigException refused = catchThrowableOfType(ConfigException.class, () -> read(arguments));

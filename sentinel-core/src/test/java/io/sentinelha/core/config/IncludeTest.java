@@ -17,7 +17,7 @@ class IncludeTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -87,7 +87,7 @@ class IncludeTest {
   }
 
   @Test
-  void circlesAreRefused() {
+  void includeCyclesAreRefused() {
     home.with("a.conf", "include b.conf\n").with("b.conf", "include ./a.conf\n");
 
     assertThat(home.problems("include a.conf\n"))

@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A process that is killed while it saves leaves a file that can be read and keeps its promises.
- */
+/** A process that is killed during a save leaves a valid file with every acknowledged epoch. */
 @Slow
 class KillTest {
 
@@ -28,7 +26,7 @@ class KillTest {
   @TempDir Path folder;
 
   @Test
-  void killedWriterLeavesAWholeFileWithEverythingThatWasPromised() throws Exception {
+  void killedWriterLeavesAValidFileWithEveryAcknowledgedEpoch() throws Exception {
     Home home = new Home(folder);
     home.with(Home.MAIN, configuration());
     SplittableRandom random = new SplittableRandom(1);
@@ -58,7 +56,7 @@ class KillTest {
     return text.toString();
   }
 
-  /** Runs a writer, kills it after some saves, and returns the last epoch that it promised. */
+  /** Runs a writer, kills it after some saves, and returns the last epoch that it acknowledged. */
   private static long killedAfter(Home home, int saves) throws IOException, InterruptedException {
     Process writer =
         new ProcessBuilder(
@@ -77,7 +75,7 @@ class KillTest {
       for (int i = 0; i < saves; i++) {
         promised = Long.parseLong(output.readLine());
       }
-      writer.toHandle().destroyForcibly(); // What it had said before stays readable.
+      writer.toHandle().destroyForcibly(); // Its earlier output stays readable.
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         promised = Long.parseLong(line);
       }

@@ -19,7 +19,7 @@ class LooseNumbersTest {
   private Home home;
 
   @BeforeEach
-  void makeHome(@TempDir Path folder) {
+  void createDirectory(@TempDir Path folder) {
     home = new Home(folder);
   }
 
@@ -46,7 +46,7 @@ class LooseNumbersTest {
         "1e+06 | 1000000",
         "1.8e+06 | 1800000"
       })
-  void aTimeMeansWhatItSays(String written, long millis) throws ConfigException {
+  void durationUnitsAreHonored(String written, long millis) throws ConfigException {
     assertThat(home.primary(DOWN_AFTER + written).settings().downAfterMillis()).isEqualTo(millis);
     assertThat(home.warnings(DOWN_AFTER + written))
         .singleElement()
@@ -70,7 +70,7 @@ class LooseNumbersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"5.000", "1.5", "5,00", "5kb", "0x10", "1e99", "99999999m", "0s"})
-  void whatNobodyCanKnowOrIsOutOfRangeIsRefused(String written) {
+  void ambiguousOrOutOfRangeNumbersAreRefused(String written) {
     assertThat(home.problems(DOWN_AFTER + written))
         .singleElement()
         .asString()

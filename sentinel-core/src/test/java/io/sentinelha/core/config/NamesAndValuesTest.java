@@ -10,14 +10,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What names and values a file may hold, and how much of everything. */
+/** Limits on the content and size of names, values and includes. */
 class NamesAndValuesTest {
 
   @TempDir Path folder;
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -31,9 +31,9 @@ class NamesAndValuesTest {
     assertThat(auth).isEqualTo(Credentials.NONE.withUser("\udcff").withPassword("p\udce9"));
   }
 
-  /** An earlier release saved them, whoever had sent them. */
+  /** An earlier release saved such ids without validating them. */
   @Test
-  void peersWithIdsThatNobodyHasAreIgnored() throws ConfigException {
+  void peersWithInvalidIdsAreIgnored() throws ConfigException {
     String peer = ORDERS + "sentinel known-sentinel orders 10.0.0.1 5 ";
     for (String id : List.of("''", "\"a\\x1b\"", "z".repeat(5_000))) {
       assertThat(home.warnings(peer + id)).singleElement().asString().contains(" is ignored: ");
@@ -42,7 +42,7 @@ class NamesAndValuesTest {
   }
 
   @Test
-  void namesAndValuesHaveALongestLength() {
+  void namesAndValuesHaveAMaximumLength() {
     assertThat(home.problems("sentinel monitor " + "x".repeat(1_025) + " 127.0.0.1 1 1"))
         .singleElement()
         .asString()
@@ -75,7 +75,7 @@ class NamesAndValuesTest {
   }
 
   @Test
-  void aHundredProblemsAreToldAndTheOthersCounted() {
+  void aHundredProblemsAreListedAndTheRestCounted() {
     assertThat(home.problems("prot 1\n".repeat(100_000)))
         .hasSize(101)
         .contains("sentinel.conf:100: prot is not a known directive: did you mean 'port'?")
@@ -84,7 +84,7 @@ class NamesAndValuesTest {
   }
 
   @Test
-  void includesThatDoubleEndSoon() {
+  void exponentialIncludesHitTheLimit() {
     for (int i = 0; i < 40; i++) {
       String next = "include " + (i + 1) + ".conf\n";
       home.with(i + ".conf", next + next);

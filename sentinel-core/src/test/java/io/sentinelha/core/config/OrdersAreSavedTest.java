@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever an order or a hello changes can be saved, and is read back the same. */
+/** Every change made by a command or a hello message can be saved and read back. */
 class OrdersAreSavedTest {
 
   private static final int ORDERS = 12;

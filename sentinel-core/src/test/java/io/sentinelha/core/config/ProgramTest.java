@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ProgramTest {
 
   @Test
-  void onlyAFileThatMayBeRunIsOne(@TempDir Path folder) throws Exception {
+  void onlyAnExecutableFileCanBeRun(@TempDir Path folder) throws Exception {
     Path text = Files.writeString(folder.resolve("text"), "x");
     assertThat(Program.canRun(Path.of(""), "/bin/sh")).isTrue();
     assertThat(Program.canRun(Path.of(""), text.toString())).isFalse();

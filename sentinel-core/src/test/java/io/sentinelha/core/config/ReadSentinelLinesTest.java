@@ -30,7 +30,7 @@ class ReadSentinelLinesTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -420,7 +420,7 @@ class ReadSentinelLinesTest {
   }
 
   @Test
-  void settingsKnowWhereTheyWereSaid() throws ConfigException {
+  void settingsRecordTheirOrigin() throws ConfigException {
     home.with("more.conf", "\nsentinel auth-pass orders x");
     SentinelConfig config =
         home.readText(ORDERS + "include more.conf\nport 5\n", "--maxclients", "7");

@@ -26,7 +26,7 @@ class ReadServerLinesTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 

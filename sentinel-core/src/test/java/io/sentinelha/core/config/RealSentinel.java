@@ -35,7 +35,7 @@ final class RealSentinel implements AutoCloseable {
     this.process = process;
   }
 
-  /** Lines that a configuration needs so that a real one listens where nobody else does. */
+  /** The lines that make redis-sentinel listen only on its private socket. */
   static String listening(Path folder) {
     return "port 0\nunixsocket " + folder.resolve("real.sock") + "\n";
   }
@@ -77,7 +77,7 @@ final class RealSentinel implements AutoCloseable {
     }
   }
 
-  /** Whether it took its configuration. */
+  /** Whether it accepted its configuration. */
   boolean accepts() {
     return log().contains(READY);
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What redis-sentinel accepts we accept, and what it refuses we refuse, but for good reasons. */
+/** Compares which files are accepted with redis-sentinel, and lists the intended differences. */
 @NeedsRedis
 class RedisParityTest {
 
@@ -370,7 +370,7 @@ class RedisParityTest {
     return LongStream.rangeClosed(1, 40);
   }
 
-  /** Rollback: whatever we wrote, as long as nobody put a directive of ours into the file. */
+  /** Rollback: Redis reads every saved file, unless the operator added an extension to it. */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void redisTakesWhatWeWrite(long seed) throws Exception {
@@ -393,7 +393,7 @@ class RedisParityTest {
     }
   }
 
-  /** Then lines outside the main file speak of what is gone, which only we can pass over. */
+  /** Lines outside the main file then refer to a removed master, which Redis cannot skip. */
   private boolean hasStateElsewhere() {
     return Files.exists(folder.resolve(Home.MAIN + ".state.json"));
   }

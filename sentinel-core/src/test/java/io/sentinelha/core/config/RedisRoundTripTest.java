@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One file in turns under our supervisor and under a real redis-sentinel. */
+/** A supervisor and a real redis-sentinel take turns using the same file. */
 @NeedsRedis
 class RedisRoundTripTest {
 
@@ -33,7 +33,7 @@ class RedisRoundTripTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -92,7 +92,7 @@ class RedisRoundTripTest {
     return lines.get(at + 2);
   }
 
-  /** What a real one writes when it starts on a plain file, with everything that it adds. */
+  /** Reads a file with all the lines that redis-sentinel adds at startup. */
   @Test
   void fileThatRedisHasRewrittenIsReadAsItIs() throws Exception {
     home.with(

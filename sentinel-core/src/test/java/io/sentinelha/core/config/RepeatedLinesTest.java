@@ -11,14 +11,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A line that says what another said does no harm, and is warned of. */
+/** A repeated line is harmless and causes a warning. */
 class RepeatedLinesTest {
 
   @TempDir Path folder;
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -32,7 +32,7 @@ class RepeatedLinesTest {
         "user default on nopass ~* &* +@all",
         "rename-command CONFIG a",
       })
-  void whatIsSaidTwiceIsWarnedOf(String line) throws ConfigException {
+  void aRepeatedLineCausesAWarning(String line) throws ConfigException {
     String text = ORDERS + "sentinel known-slave orders 2001:db8::1 5\n" + line;
 
     assertThat(home.warnings(text + "\n" + line))

@@ -28,7 +28,7 @@ class RewriteTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -48,7 +48,7 @@ class RewriteTest {
   }
 
   @Test
-  void whatMustBeRememberedIsAppendedAndTheRestStays() throws ConfigException {
+  void stateIsAppendedAndOtherLinesStay() throws ConfigException {
     assertThat(
             rewritten(
                 """
@@ -396,7 +396,7 @@ class RewriteTest {
   }
 
   @Test
-  void editsOfWhatTheSupervisorRemembersDoNot() throws Exception {
+  void editsOfStateLinesAreOverwritten() throws Exception {
     assertThat(
             afterEdit(
                 ORDERS,
@@ -444,7 +444,7 @@ class RewriteTest {
   }
 
   @Test
-  void aSlipInAnEditNeverTakesAPasswordAway() throws Exception {
+  void aTypoInAnEditNeverRemovesAPassword() throws Exception {
     String other = "user other on >two +@all\n" + ORDERS;
     String closed = "user default on >one +@all\n";
 
@@ -491,7 +491,7 @@ class RewriteTest {
   }
 
   @Test
-  void stateThatIsNotNormalIsSavedAsItsReaderSeesIt() throws Exception {
+  void stateIsNormalizedBeforeItIsSaved() throws Exception {
     home.with(MAIN, ORDERS);
     ConfigFile file = home.open();
     Endpoint replica = new Endpoint("2001:DB8:0::1", 2);
@@ -517,7 +517,7 @@ class RewriteTest {
   }
 
   @Test
-  void whatOthersSayCannotKeepTheRestFromBeingSaved() throws Exception {
+  void invalidDiscoveredNodesDoNotBlockASave() throws Exception {
     home.with(MAIN, ORDERS);
     ConfigFile file = home.open();
     DurableState state = file.config().state();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever is saved is read back, wherever the lines stood. */
+/** Whatever is saved is read back, whichever file the lines came from. */
 @Slow
 class RoundTripTest {
 
@@ -25,7 +25,7 @@ class RoundTripTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -86,7 +86,7 @@ class RoundTripTest {
     return ConfigFile.open(home.source(arguments), () -> Home.ID, files);
   }
 
-  /** The order of primaries, replicas and peers is that of their lines and means nothing. */
+  /** The order of masters, replicas and peers is that of their lines and means nothing. */
   static DurableState sorted(DurableState state) {
     List<Primary> primaries =
         state.primaries().stream()

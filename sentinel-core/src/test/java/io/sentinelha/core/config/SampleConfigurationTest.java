@@ -10,10 +10,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What operators copy must work. */
+/** The sample configuration must be valid. */
 class SampleConfigurationTest {
 
-  /** Tests run in the folder of their module, beside the samples. */
+  /** Tests run in their module's directory, next to the samples. */
   private static final Path SAMPLE = Path.of("..", "deploy", "sentinel.conf");
 
   @TempDir Path folder;

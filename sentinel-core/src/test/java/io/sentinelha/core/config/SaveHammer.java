@@ -6,7 +6,7 @@ import io.sentinelha.core.engine.Endpoint;
 import io.sentinelha.quorum.Epoch;
 import java.util.List;
 
-/** Saves without end, and says each epoch once it is durable. To be killed at any moment. */
+/** Saves in a loop and prints each epoch once it is durable, until a test kills it. */
 final class SaveHammer {
 
   private SaveHammer() {}

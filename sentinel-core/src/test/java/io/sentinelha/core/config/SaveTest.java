@@ -35,7 +35,7 @@ class SaveTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -127,7 +127,7 @@ class SaveTest {
   }
 
   @Test
-  void folderThatMayNotBeWrittenIsWarnedOf() throws Exception {
+  void directoryThatMayNotBeWrittenIsWarnedOf() throws Exception {
     home.with(MAIN, ORDERS);
 
     List<Problem> warnings =
@@ -169,13 +169,13 @@ class SaveTest {
     assertThat(home.text(MAIN)).isEqualTo(ORDERS);
     assertThat(names()).containsExactly(MAIN);
 
-    files.failAt(Step.CHECK); // No step of the file system: all is well again.
+    files.failAt(Step.CHECK); // CHECK does no I/O, so nothing fails any more.
     assertThat(saveSwitch(file)).isEqualTo(new SaveResult.Saved());
     assertThat(home.read().state().currentEpoch().value()).isEqualTo(7);
   }
 
   @Test
-  void nameThatMayNotBeDurableIsAFailureToo() throws Exception {
+  void failedDirectorySyncFailsTheSave() throws Exception {
     home.with(MAIN, ORDERS);
     FailingFileOps files = new FailingFileOps(() -> {});
     ConfigFile file = ConfigFile.open(home.source(), () -> ID, files);
@@ -191,7 +191,7 @@ class SaveTest {
   }
 
   @Test
-  void folderThatIsGoneIsReported() throws Exception {
+  void directoryThatIsGoneIsReported() throws Exception {
     home.with("sub/" + MAIN, ORDERS);
     ConfigFile file =
         ConfigFile.open(ConfigSource.of("sub/" + MAIN).withWorkingDirectory(folder), () -> ID);

@@ -34,7 +34,7 @@ class SideFileTest {
   private Home home;
 
   @BeforeEach
-  void makeHome() {
+  void createDirectory() {
     home = new Home(folder);
   }
 
@@ -91,7 +91,7 @@ class SideFileTest {
   }
 
   @Test
-  void ownDirectiveWithoutLineGoesToTheSideFile() throws ConfigException {
+  void ownDirectiveWithoutLineGoesToTheStateFile() throws ConfigException {
     home.with(MAIN, ORDERS);
 
     saved(
@@ -129,7 +129,7 @@ class SideFileTest {
   }
 
   @Test
-  void sideFileGoesWhenItHasNothingToSay() throws ConfigException {
+  void stateFileGoesWhenItHasNothingToSay() throws ConfigException {
     home.with(MAIN, ORDERS);
     saved(state -> States.set(state, "orders", s -> s.withGuard(new Guard(2, 10))));
     assertThat(home.path(SIDE)).exists();
@@ -140,7 +140,7 @@ class SideFileTest {
   }
 
   @Test
-  void sideFileCanBeReadByItsOwnerAlone() throws Exception {
+  void stateFileCanBeReadByItsOwnerAlone() throws Exception {
     home.with(MAIN, ORDERS);
     Files.setPosixFilePermissions(home.path(MAIN), PosixFilePermissions.fromString("rw-r--r--"));
 
@@ -178,7 +178,7 @@ class SideFileTest {
         .endsWith(" for 'orders' is ignored: this master is no longer monitored");
   }
 
-  // Primaries of included files.
+  // Masters of included files.
 
   private void include(String content) {
     home.with(MAIN, "include more.conf\n").with("more.conf", content);
@@ -466,7 +466,7 @@ class SideFileTest {
             + "{\"value\":[[\"a\",\"s3cret\"]],\"over\":[]}}}} | auth-pass for 'orders' takes"
             + " <name> <password>: got 2 arguments",
       })
-  void damagedSideFileIsRefused(String content, String problem) {
+  void damagedStateFileIsRefused(String content, String problem) {
     home.with(SIDE, content);
 
     assertThat(home.problems(ORDERS))

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files as people save them: what was not meant is named, and no secret with it. */
+/** Copy-and-paste and editor errors are reported without revealing secrets. */
 final class SlipsTest {
 
   private static final String MONITOR = "sentinel monitor m 127.0.0.1 6379 2\n";
@@ -48,7 +48,7 @@ final class SlipsTest {
     "Secret7\u200b, (U+200B)",
     "${SECRET7}, unexpanded variable",
   })
-  void aPasswordThatWasHardlyMeantIsWarnedOf(String password, String expected) throws Exception {
+  void aSuspiciousPasswordCausesAWarning(String password, String expected) throws Exception {
     String said = warnings(utf8(MONITOR + "sentinel auth-pass m " + password + "\n"));
     assertThat(said).contains("s.conf:2: auth-pass for 'm' ", expected);
     assertThat(said.toLowerCase(Locale.ROOT)).doesNotContain("secret7");
@@ -74,7 +74,7 @@ final class SlipsTest {
   }
 
   @Test
-  void utf16IsSaidOnce() throws Exception {
+  void utf16IsReportedOnce() throws Exception {
     assertThat(refusal(MONITOR.getBytes(StandardCharsets.UTF_16)))
         .endsWith("s.conf: is UTF-16: save it as UTF-8]");
   }

@@ -38,7 +38,7 @@ final class States {
                 p.peers()));
   }
 
-  /** A vote and a switch: the primary and a replica have changed places in an epoch. */
+  /** A vote and a switch: the master and a replica have swapped roles in an epoch. */
   static DurableState failOver(DurableState state, String name, Endpoint to, long epoch) {
     DurableState raised =
         new DurableState(state.myId(), new Epoch(epoch), state.identity(), state.primaries());

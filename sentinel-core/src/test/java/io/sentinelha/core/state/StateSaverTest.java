@@ -18,7 +18,7 @@ final class StateSaverTest {
   private static final long PATIENCE_SECONDS = 30;
 
   @Test
-  void aFailureThatNobodyExpectedIsToldAndTheNextSaveIsMade() throws Exception {
+  void anUnexpectedFailureIsReportedAndTheNextSaveRuns() throws Exception {
     DurableState state =
         new DurableState("a".repeat(40), Epoch.ZERO, DurableState.Identity.DEFAULT, List.of());
     BlockingQueue<Event> outcomes = new LinkedBlockingQueue<>();

@@ -1,4 +1,4 @@
-/** The thread that saves. */
+/** Tests of the thread that saves the supervisor's state. */
 @NullMarked
 package io.sentinelha.core.state;
 
