@@ -1,6 +1,6 @@
 'use strict';
 
-// Drives ioredis: one connection to the primary and, if asked for, another to a replica.
+// Drives ioredis: one connection to the master and, if asked for, another to a replica.
 
 const fs = require('node:fs');
 const Redis = require('ioredis');
@@ -26,7 +26,7 @@ function connect(role) {
       enableTLSForSentinelMode: true,
     }),
   });
-  redis.on('error', () => {}); // It reconnects by itself; orders are answered with their error.
+  redis.on('error', () => {}); // It reconnects automatically; failed commands report their error.
   // With failoverDetector it gives up for good if a switch is announced while it is connecting.
   redis.on('end', () => setTimeout(() => redis.connect().catch(() => {}), 100));
   return redis;

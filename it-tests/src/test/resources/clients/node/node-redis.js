@@ -23,7 +23,7 @@ const sentinel = createSentinel({
   nodeClientOptions: { password: serverPassword, ...encrypted },
   replicaPoolSize: readFromReplicas ? 1 : 0,
 });
-sentinel.on('error', () => {}); // It reconnects by itself; orders are answered with their error.
+sentinel.on('error', () => {}); // It reconnects automatically; failed commands report their error.
 sentinel.on('topology-change', (event) => {
   if (event.type === 'MASTER_CHANGE') {
     believed = Number(event.node.port);

@@ -1,13 +1,13 @@
 'use strict';
 
-// Reads one order per line and answers each with one line: "ok", "value X", "none" or "error WHY".
+// Reads one command per line and answers each with one line: "ok", "value X", "none" or "error WHY".
 
 const readline = require('node:readline');
 
-/** What the test wants of the library: the last argument, as JSON. */
+/** The connection settings: the last argument, in JSON. */
 exports.setup = () => JSON.parse(process.argv[process.argv.length - 1]);
 
-/** Answers orders, one after the other, until the input ends. */
+/** Executes commands one at a time until the input ends. */
 exports.serve = async (client) => {
   console.log('ok');
   for await (const line of readline.createInterface({ input: process.stdin })) {

@@ -1,6 +1,6 @@
 """Drives redis-py through its Sentinel support.
 
-Takes its setup as JSON in the last argument, reads one order per line and answers each with one
+Takes its setup as JSON in the last argument, reads one command per line and answers each with one
 line: "ok", "value X", "none" or "error WHY".
 """
 

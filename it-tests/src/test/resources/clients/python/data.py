@@ -1,4 +1,4 @@
-"""Uses a server on a port as an application would; prints ok."""
+"""Runs typical commands against the server on the given port, and prints "ok"."""
 
 import sys
 

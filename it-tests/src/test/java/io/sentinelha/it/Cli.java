@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The product's command line, run to its end. */
+/** Runs one {@code sentinel} command to completion and captures its output. */
 public final class Cli {
 
-  /** What a shell sees. */
+  /** The exit status and the lines of standard output and standard error. */
   public record Outcome(int status, List<String> out, List<String> err) {}
 
   private static final int PATIENCE_SECONDS = 60;
@@ -21,7 +21,7 @@ public final class Cli {
   /**
    * Runs one command.
    *
-   * @param folder takes what it prints
+   * @param folder the working directory; also receives the captured output
    */
   public static Outcome run(Path folder, String... arguments)
       throws IOException, InterruptedException {
@@ -38,7 +38,7 @@ public final class Cli {
             .start();
     if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
       process.destroyForcibly();
-      throw new IllegalStateException("did not end: " + command);
+      throw new IllegalStateException("the command did not exit in time: " + command);
     }
     return new Outcome(process.exitValue(), Files.readAllLines(out), Files.readAllLines(err));
   }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the data servers of a group are; the first is the first primary. */
+/** Which programs run as the data servers of a group. The first server is the initial master. */
 public enum DataServers {
   BUNDLED,
   REDIS,

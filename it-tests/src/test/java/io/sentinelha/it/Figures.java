@@ -4,7 +4,7 @@ import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints what tests measured, so that a build's output tells more than that a bound was kept. */
+/** Prints the measurements that tests publish, so that they appear in the build's output. */
 public final class Figures implements TestExecutionListener {
 
   @Override

@@ -9,17 +9,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The product as its users start it: through the launcher of this repository. */
+/** Locates {@code bin/sentinel} and describes the process groups that tests start with it. */
 public final class Product {
 
-  /** Surefire runs the tests of a module in the module's folder. */
+  /** Surefire runs the tests in the module's directory. */
   private static final Path LAUNCHER =
       Path.of("..", "bin", "sentinel").toAbsolutePath().normalize();
 
   private static final int FAILOVER_TIMEOUT_MILLIS = 10_000;
   private static final int SUPERVISORS = 3;
 
-  // As in a release. Tests start hundreds of processes, each in a third of the time with these.
+  // Class data archives, as in a release: they cut each of hundreds of starts to a third.
   static {
     try {
       for (String kind : List.of("run", "server")) {
@@ -32,12 +32,12 @@ public final class Product {
 
   private Product() {}
 
-  /** It only makes starts quicker, so one training that goes wrong must not fail every test. */
+  /** Retries once: the archive only speeds up starts, and a failure here would fail every test. */
   private static void makeArchive(String kind) throws IOException {
     try {
       Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
     } catch (IOException first) {
-      System.err.println("once more: " + first.getMessage());
+      System.err.println("retrying after: " + first.getMessage());
       Programs.run(Programs.ROOT, LAUNCHER.toString(), "--make-archive", kind);
     }
   }
@@ -46,7 +46,7 @@ public final class Product {
     return LAUNCHER.toString();
   }
 
-  /** Three supervisors of ours with three real servers. */
+  /** Three Sentinel HA supervisors and three redis-server nodes. */
   public static ProcessGroup.Setup group(int downAfterMillis) {
     return group(downAfterMillis, List.of(), Optional.empty());
   }
@@ -57,7 +57,7 @@ public final class Product {
   }
 
   /**
-   * Three supervisors of ours with servers of any kind.
+   * Three Sentinel HA supervisors and the given data servers.
    *
    * @param servers as in {@link ProcessGroup.Setup}
    */

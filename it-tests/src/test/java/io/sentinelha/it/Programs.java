@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Other programs, run to their end. */
+/** Runs an external program to completion and requires exit status 0. */
 public final class Programs {
 
-  /** The checkout; tests run in the folder of their module. */
+  /** The repository root; tests run in their module's directory. */
   public static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private Programs() {}
 
-  /** Returns all that it printed, and fails with that unless its status is 0. */
+  /** Returns the program's output, or throws with that output if the exit status is not 0. */
   public static String run(Path folder, String... command) throws IOException {
     Process process =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
@@ -21,7 +21,7 @@ public final class Programs {
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);
     if (process.onExit().join().exitValue() != 0) {
       throw new IOException(
-          String.join(" ", command) + " ended with " + process.exitValue() + ":\n" + said);
+          String.join(" ", command) + " exited with status " + process.exitValue() + ":\n" + said);
     }
     return said;
   }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A file system of a few pages, which can be filled to the last byte. */
+/** A tiny tmpfs that a test can fill completely, to simulate a full disk. */
 public final class SmallDisk {
 
   private static final String NEEDS =
@@ -21,7 +21,7 @@ public final class SmallDisk {
   private boolean isMounted;
 
   /**
-   * @param folder where it will be; made if missing
+   * @param folder the mount point; created if missing
    */
   public SmallDisk(Path folder) {
     this(folder, 16);
@@ -34,9 +34,9 @@ public final class SmallDisk {
   }
 
   /**
-   * Mounts it.
+   * Mounts the file system.
    *
-   * @throws AssertionError where that is not possible, saying what is missing
+   * @throws AssertionError if the test lacks the right to mount
    */
   public void mount() throws IOException, InterruptedException {
     Files.createDirectories(folder);
@@ -52,7 +52,7 @@ public final class SmallDisk {
     return folder;
   }
 
-  /** As {@link #fill}, and the room that a supervisor keeps for itself is gone, too. */
+  /** Like {@link #fill}, but also takes the space that a supervisor reserves for its state. */
   public void fillAll() throws IOException {
     try (DirectoryStream<Path> kept = Files.newDirectoryStream(folder, "*.tmp-*")) {
       for (Path file : kept) {
@@ -62,7 +62,7 @@ public final class SmallDisk {
     fill();
   }
 
-  /** Until not one more byte fits. */
+  /** Uses up all free space. */
   public void fill() throws IOException {
     try (OutputStream out = Files.newOutputStream(filler)) {
       while (true) {
@@ -79,7 +79,7 @@ public final class SmallDisk {
     Files.delete(filler);
   }
 
-  /** Nobody may use it any more. */
+  /** Call after every process that uses the file system has exited. */
   public void unmount() throws IOException, InterruptedException {
     if (isMounted) {
       run("umount", folder.toString());

@@ -1,4 +1,4 @@
-/** What the tests with real processes share: the product as its users start it. */
+/** Integration tests with real processes, and the helpers that start the product as users do. */
 @NullMarked
 package io.sentinelha.it;
 

@@ -44,13 +44,15 @@ final class AllDownTest {
       write(group, "second");
       other.kill();
       write(group, "last");
-      Await.until("its file is complete", Bundled.PATIENCE_MILLIS, () -> isWritten(group));
+      Await.until("the AOF rewrite has finished", Bundled.PATIENCE_MILLIS, () -> isWritten(group));
       newest.kill();
 
       oldest.restart();
       other.restart();
       Await.until(
-          "the newest is waited for", Bundled.PATIENCE_MILLIS, () -> isPrimaryAwaited(group));
+          "a supervisor waits for the server with the newest data",
+          Bundled.PATIENCE_MILLIS,
+          () -> isPrimaryAwaited(group));
       newest.restart();
 
       group.awaitHealthy(Bundled.PATIENCE_MILLIS);
@@ -66,7 +68,7 @@ final class AllDownTest {
     }
   }
 
-  /** After a full sync the append-only file is written anew. */
+  /** Whether the AOF rewrite that follows a full sync has finished. */
   private static boolean isWritten(ProcessGroup group) throws IOException {
     try (RespClient client = group.connect(group.primary())) {
       String info = RespClient.text(client.call("INFO", "persistence"));
@@ -74,7 +76,7 @@ final class AllDownTest {
     }
   }
 
-  /** Whoever notices first: another may still be busy with the failover before. */
+  /** Asks all supervisors, because some may still be busy with the previous failover. */
   private static boolean isPrimaryAwaited(ProcessGroup group) throws IOException {
     for (var supervisor : group.supervisors()) {
       try (RespClient client = group.supervisorAt(supervisor.port)) {

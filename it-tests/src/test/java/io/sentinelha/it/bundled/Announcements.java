@@ -9,7 +9,10 @@ import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What every supervisor of a group says about its primary, with the time at which it was heard. */
+/**
+ * Records the {@code +sdown}, {@code +odown} and {@code +switch-master} events that each supervisor
+ * publishes about the master, with their arrival times.
+ */
 final class Announcements implements AutoCloseable {
 
   private static final String[] CHANNELS = {"SUBSCRIBE", "+sdown", "+odown", "+switch-master"};
@@ -19,7 +22,7 @@ final class Announcements implements AutoCloseable {
   /**
    * One event.
    *
-   * @param port the primary that is found down, or the new one
+   * @param port the master that is marked as down, or the new master
    */
   record Announcement(long nanos, int supervisor, String event, int port) {
 
@@ -49,11 +52,11 @@ final class Announcements implements AutoCloseable {
         try {
           hear(client.port, client.receive(LOOK_MILLIS));
         } catch (SocketTimeoutException e) {
-          // Nothing happens most of the time.
+          // No event yet; check the stop flag and wait again.
         }
       }
     } catch (IOException e) {
-      isDeaf = !stopped; // Told to whoever asks next.
+      isDeaf = !stopped; // Reported by the next call of since().
     }
   }
 
@@ -69,13 +72,13 @@ final class Announcements implements AutoCloseable {
   }
 
   /**
-   * Everything since an instant.
+   * The events received since a {@link System#nanoTime} value.
    *
    * @throws IllegalStateException if a supervisor has closed the connection
    */
   List<Announcement> since(long nanos) {
     if (isDeaf) {
-      throw new IllegalStateException("a supervisor is not heard any more");
+      throw new IllegalStateException("a supervisor closed the event subscription");
     }
     return heard.stream().filter(event -> event.nanos >= nanos).toList();
   }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A group under writers, and what its servers hold. */
+/** Helpers that start writing clients on a group and compare the data of its servers. */
 final class Bundled {
 
   static final int PATIENCE_MILLIS = 60_000;
@@ -19,12 +19,12 @@ final class Bundled {
 
   private Bundled() {}
 
-  /** How many rounds a test runs. */
+  /** The number of rounds: the system property if it is set, otherwise the default. */
   static int rounds(String property, int usual) {
     return Integer.getInteger(property, usual);
   }
 
-  /** Writers that begin at once, each with keys of its own. */
+  /** Starts writers, each with its own key prefix. */
   static List<SentinelWriter> writers(ProcessGroup group, int count, String prefix) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     List<SentinelWriter> writers = new ArrayList<>();
@@ -42,23 +42,23 @@ final class Bundled {
   }
 
   /**
-   * A writer that leaves few keys: after many rounds a digest of them must not keep a server busy
-   * for so long that it is taken for dead.
+   * Starts a rate-limited writer. With too many keys, DEBUG DIGEST would block a server for so long
+   * that it is marked as down.
    */
   static SentinelWriter calmWriter(ProcessGroup group, String prefix) {
     List<Integer> supervisors = group.supervisors().stream().map(s -> s.port).toList();
     return new SentinelWriter(supervisors, prefix, 1_000_000);
   }
 
-  /** Waits until every writer has written at another server than the one that failed. */
+  /** Waits until a server other than the failed one has acknowledged a write of every writer. */
   static void awaitWritesElsewhere(List<SentinelWriter> writers, int failed, long since) {
     Await.until(
-        "writes go on elsewhere than at " + failed,
+        "writes are acknowledged by a server other than " + failed,
         PATIENCE_MILLIS,
         () -> writers.stream().allMatch(w -> w.firstElsewhere(failed, since).isPresent()));
   }
 
-  /** Waits until all servers hold the same; nobody may be writing. */
+  /** Waits until all servers have the same digest. All writers must be stopped. */
   static void awaitSameData(ProcessGroup group) {
     Await.until(
         "all servers hold the same data",
@@ -72,7 +72,7 @@ final class Bundled {
                   server.port
                       + " "
                       + found
-                      + ", the primary "
+                      + ", the master "
                       + group.primary().port
                       + " "
                       + wanted);
@@ -87,7 +87,7 @@ final class Bundled {
       client.send("DEBUG", "DIGEST");
       String digest = RespClient.text(client.receive(DIGEST_MILLIS));
       if (digest.isEmpty()) {
-        throw new IOException(server.port + " tells no digest");
+        throw new IOException(server.port + " returned no digest");
       }
       return digest;
     }
@@ -99,7 +99,7 @@ final class Bundled {
       if (reply instanceof RespValue.Int keys) {
         return keys.value();
       }
-      throw new IOException(port + " does not tell its keys: " + reply);
+      throw new IOException(port + " returned an unexpected reply to DBSIZE: " + reply);
     }
   }
 

@@ -11,7 +11,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** By this figure the choice of a replica tells a promotion in vain from a restarted master. */
+/**
+ * A replica that was promoted and demoted again reports {@code master_link_down_since_seconds:-1}.
+ * Replica selection relies on that field to distinguish an abandoned promotion from a restarted
+ * master.
+ */
 final class DemotedReplicaTest {
 
   @Test

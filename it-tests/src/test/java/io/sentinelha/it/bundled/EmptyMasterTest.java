@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A primary that comes back without its data is replaced, and nobody follows it before. */
+/** A master that restarts without its data is replaced before any replica syncs from it. */
 final class EmptyMasterTest {
 
   private static final String ROUNDS = "reborn.masters";
   private static final int KEYS = 100;
 
-  /** Whether the supervisors notice that the primary was away. */
+  /** Whether the master restarts before or after the supervisors mark it as down. */
   private enum Return {
     BEFORE_IT_IS_DOWN(10_000),
     AFTER_IT_IS_DOWN(1_000);
@@ -50,7 +50,7 @@ final class EmptyMasterTest {
     }
   }
 
-  /** Nothing is saved or kept of a full sync, so a primary that ends has lost everything. */
+  /** Persistence is off and sync files are deleted, so a killed master loses all of these keys. */
   private static void fill(ProcessGroup group) throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       for (int i = 0; i < KEYS; i++) {
@@ -79,11 +79,11 @@ final class EmptyMasterTest {
   private static void awaitDown(ProcessGroup group, int failing) {
     ServerProcess supervisor = group.supervisors().get(0);
     Await.until(
-        "the primary is found down",
+        "the master is marked as down",
         Bundled.PATIENCE_MILLIS,
         () -> {
           try (RespClient client = group.supervisorAt(supervisor.port)) {
-            // A switch may be over sooner than anybody can look at the flags twice.
+            // The failover may finish between two polls, so a new master also counts.
             return RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME))
                     .getOrDefault("flags", "")
                     .contains("s_down")
@@ -92,14 +92,14 @@ final class EmptyMasterTest {
         });
   }
 
-  /** The replicas are asked all the while what they still have. */
+  /** While waiting, checks that no replica loses a key. */
   private static int awaitSwitchWithoutLoss(ProcessGroup group) {
     int former = group.primary().port;
     List<Integer> replicas =
         group.servers().stream().map(s -> s.port).filter(port -> port != former).toList();
     ServerProcess supervisor = group.supervisors().get(0);
     Await.until(
-        "another primary is named than " + former,
+        "the supervisor reports a master other than " + former,
         Bundled.PATIENCE_MILLIS,
         () -> {
           for (int replica : replicas) {

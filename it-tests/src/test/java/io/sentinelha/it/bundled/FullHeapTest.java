@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server without maxmemory whose heap is small. */
+/** A bundled server with a small heap and no {@code maxmemory} replies OOM instead of crashing. */
 final class FullHeapTest {
 
   @TempDir private Path folder;
@@ -42,7 +42,7 @@ final class FullHeapTest {
 
   @ParameterizedTest
   @ValueSource(ints = {4_000, 16_000}) // Outside the heap, and on it.
-  void writesAreRefusedAndWhatIsThereIsServed(int bytes) throws Exception {
+  void writesAreRefusedAndExistingKeysAreServed(int bytes) throws Exception {
     String value = "x".repeat(bytes);
     assertThat(ask("EVAL", "local t = {} for i = 1, 1e9 do t[i] = ARGV[1] .. i end", "0", value))
         .contains("not enough memory");
@@ -97,7 +97,9 @@ final class FullHeapTest {
     try (ServerProcess other = otherServer()) {
       String migrate = "MIGRATE 127.0.0.1 " + other.port + "  0 30000 KEYS bits set";
       assertThat(ask(migrate.split(" "))).startsWith("OOM");
-      assertThat(ask("EXISTS", "bits")).as("the key that had left before").isEqualTo("0");
+      assertThat(ask("EXISTS", "bits"))
+          .as("the key that was migrated before the error")
+          .isEqualTo("0");
       try (RespClient there = new RespClient(other.port, Bundled.PATIENCE_MILLIS)) {
         assertThat(RespClient.text(there.call("GETBIT", "bits", "10000000"))).isEqualTo("1");
       }
@@ -108,7 +110,7 @@ final class FullHeapTest {
   }
 
   @Test
-  void fallingScoresBehindAFullLeafTakeNoMoreThanOthers() throws Exception {
+  void descendingScoresAfterAFullLeafNeedNoExtraMemory() throws Exception {
     assertThat(
             afterScripts(
                 "for i = 1, 128 do redis.call('zadd', 'z', i, 's' .. i) end return 0",
@@ -164,7 +166,7 @@ final class FullHeapTest {
   }
 
   @Test
-  void roomIsAskedForAllStreamsOfAReadTogether() throws Exception {
+  void memoryIsCheckedForAllStreamsOfAReadTogether() throws Exception {
     List<String> keys = IntStream.range(0, 100).mapToObj(i -> "s" + i).toList();
     for (String key : keys) {
       ask("XGROUP", "CREATE", key, "g", "0", "MKSTREAM");
@@ -207,7 +209,7 @@ final class FullHeapTest {
         .contains("not enough memory");
   }
 
-  /** What each script replies. */
+  /** Runs the scripts and returns their replies. */
   private List<String> afterScripts(String... scripts) throws Exception {
     List<String> replies = new ArrayList<>();
     for (String script : scripts) {
@@ -217,7 +219,7 @@ final class FullHeapTest {
   }
 
   @Test
-  void tooMuchAtOnceIsRefused() throws Exception {
+  void oversizedScriptsTransactionsAndRequestsAreRefused() throws Exception {
     String value = "x".repeat(100_000);
     stop();
     start("yes");

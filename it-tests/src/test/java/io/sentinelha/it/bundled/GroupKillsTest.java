@@ -18,8 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The primary is killed time and again, whatever the servers are. Real servers alone run only when
- * {@code -Dfailovers=n} asks for n rounds of everything: other tests have them by default.
+ * Kills the master repeatedly, with bundled and mixed data servers. A group of redis-server nodes
+ * alone is covered by other tests, and runs here only if {@code -Dfailovers=n} sets the number of
+ * rounds.
  */
 final class GroupKillsTest {
 
@@ -77,7 +78,7 @@ final class GroupKillsTest {
       Bundled.awaitWritesElsewhere(List.of(writer), failing.port, struck);
       failing.restart();
       Await.until(
-          round + ": the former primary follows the new one",
+          round + ": the former master follows the new one",
           Bundled.PATIENCE_MILLIS,
           () -> group.follows(failing.port, primary));
     }

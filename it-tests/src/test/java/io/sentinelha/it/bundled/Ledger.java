@@ -10,17 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What was acknowledged to the writers of one round, and which of it nobody can be asked for: a
- * write that only servers had which were killed afterwards.
+ * Tracks the acknowledged writes of one round and finds the lost ones. A write is exempt if every
+ * server that had it was killed.
  */
 final class Ledger {
 
   private static final int CONNECT_MILLIS = 500;
 
   /**
-   * What was left of the writes of one primary after it was killed.
+   * Which writes of a killed master survived.
    *
-   * @param kept for each writer the sequence of the last one that a survivor has
+   * @param kept for each writer, the highest sequence number that a surviving server has
    */
   private record Remains(Outage primary, List<Long> kept) {
 
@@ -39,8 +39,8 @@ final class Ledger {
   }
 
   /**
-   * Asks those that are left what they have of the writes of a killed primary. Each has the stream
-   * up to some place, and each writer wrote one key after the other, so the last one tells all.
+   * Records which writes of a killed master the survivors have. Each survivor has a prefix of the
+   * replication stream and each writer writes in sequence, so the last key is enough.
    */
   void ask(Outage primary, List<Integer> survivors) {
     List<Long> kept = new ArrayList<>();
@@ -58,7 +58,7 @@ final class Ledger {
   private static long lastAt(int port, SentinelWriter writer, List<Acknowledged> written) {
     int[] range = {0, written.size()};
     Await.until(
-        port + " tells what it has",
+        port + " reports its last key",
         Bundled.PATIENCE_MILLIS,
         () -> {
           try (RespClient client = new RespClient(port, CONNECT_MILLIS)) {
@@ -81,10 +81,11 @@ final class Ledger {
     if (reply instanceof RespValue.Int count) {
       return count.value() == 1;
     }
-    throw new IOException(client.port + " does not tell whether it has " + key + ": " + reply);
+    throw new IOException(
+        client.port + " returned an unexpected reply to EXISTS " + key + ": " + reply);
   }
 
-  /** The keys of all acknowledged writes that a server should have and has not. */
+  /** The keys of the acknowledged, non-exempt writes that a server lacks. */
   List<String> missingOn(int port) throws IOException {
     List<String> missing = new ArrayList<>();
     for (int i = 0; i < writers.size(); i++) {
@@ -106,7 +107,7 @@ final class Ledger {
     return writers.stream().mapToLong(SentinelWriter::unconfirmed).sum();
   }
 
-  /** The longest time after an instant in which no writer had an acknowledgement. */
+  /** The longest interval since the given time in which no write was acknowledged. */
   long longestPauseMillis(long since) {
     List<Long> times =
         writers.stream()

@@ -13,27 +13,27 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A group whose writes wait for one replica, under four writers, with a witness of who answers and
- * the events of all supervisors.
+ * Runs rounds of faults against a group with {@code sync-replicas 1} and four writers. It reports
+ * lost writes, and masters that were marked as down although they answered.
  */
 final class Ordeal implements AutoCloseable {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
   private static final long DOWN_AFTER_NANOS = DOWN_AFTER_MILLIS * 1_000_000L;
 
-  /** A server that was silent for so long at most is not found down rightly. */
+  /** Marking a server as down is a false alarm if it was silent for less than this. */
   private static final long LONGEST_SILENCE_NANOS = DOWN_AFTER_NANOS / 2;
 
   private static final int WRITERS = 4;
   private static final int STEADY_WRITES = 200;
 
-  /** What is done in one round; all servers run when it ends. */
+  /** The faults of one round. All servers must be running again when it returns. */
   @FunctionalInterface
   interface Fault {
     void strike(Strikes strikes) throws IOException, InterruptedException;
   }
 
-  /** What came of one round. */
+  /** The measurements of one round. */
   record Outcome(
       String round,
       List<Outage> outages,
@@ -48,7 +48,7 @@ final class Ordeal implements AutoCloseable {
       return missing.isEmpty() && falseAlarms.isEmpty();
     }
 
-    /** One line of figures. */
+    /** A one-line summary. */
     String figures() {
       return "%s: %s; %d acknowledged, %d unconfirmed, %d missing, next one after %d ms, %d false alarms, %d switches"
           .formatted(
@@ -82,7 +82,7 @@ final class Ordeal implements AutoCloseable {
   /**
    * Starts a group.
    *
-   * @param directives more of them for every server
+   * @param directives additional directives for every server
    */
   static Ordeal begin(Path folder, String... directives) throws IOException {
     List<String> all = new ArrayList<>(List.of("--sync-replicas", "1"));
@@ -97,7 +97,7 @@ final class Ordeal implements AutoCloseable {
     }
   }
 
-  /** One fault under writers, until everybody has agreed again for a while. */
+  /** Injects one fault under writes, and waits until the group has been stable for a while. */
   Outcome round(String name, Random random, Fault fault) throws IOException, InterruptedException {
     forget();
     List<SentinelWriter> writers = Bundled.writers(group, WRITERS, name);
@@ -125,14 +125,16 @@ final class Ordeal implements AutoCloseable {
     }
   }
 
-  /** The keys of earlier rounds would only cost time. */
+  /** Deletes the keys of earlier rounds, which would only slow the checks down. */
   private void forget() throws IOException {
     try (RespClient client = group.serverAt(group.primary().port)) {
       client.call("FLUSHALL");
     }
   }
 
-  /** Whoever is found down wrongly is so after that time: only its absence tells. */
+  /**
+   * Whether two down-after periods have passed without an event; a false alarm would show by then.
+   */
   private boolean isCalmSince(long healed) {
     long lately = System.nanoTime() - 2 * DOWN_AFTER_NANOS;
     return lately > healed && announcements.since(lately).isEmpty();
@@ -149,8 +151,8 @@ final class Ordeal implements AutoCloseable {
   }
 
   /**
-   * Whether a primary came back without its memory and was not chosen anew since: replicas that
-   * have more are reason enough to replace it, though it answers.
+   * Whether the master restarted without its data and has not been elected again since. It is then
+   * correct to replace it although it answers, because the replicas have more data.
    */
   private boolean bereft(Outage outage, Announcement event) {
     return outage.ofPrimary

@@ -1,13 +1,12 @@
 package io.sentinelha.it.bundled;
 
-/** A time for which a test kept a server from answering. */
+/** An interval during which a test kept a server from answering. */
 final class Outage {
 
-  /** What was done to it. */
   enum Kind {
-    /** It lost its memory. */
+    /** Killed or shut down; its memory is lost. */
     ENDED,
-    /** It did nothing for a while. */
+    /** Paused with SIGSTOP. */
     HUNG
   }
 
@@ -23,7 +22,7 @@ final class Outage {
     this.ofPrimary = ofPrimary;
   }
 
-  /** The server may answer again, as soon as it is able to. */
+  /** Records that the server was restarted or resumed. */
   void end() {
     endedNanos = System.nanoTime();
   }
@@ -38,6 +37,6 @@ final class Outage {
 
   @Override
   public String toString() {
-    return (ofPrimary ? "primary " : "replica ") + port + " " + kind + " for " + millis() + " ms";
+    return (ofPrimary ? "master " : "replica ") + port + " " + kind + " for " + millis() + " ms";
   }
 }

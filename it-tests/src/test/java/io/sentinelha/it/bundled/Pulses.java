@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The witness of who answered when: asks every server of a group twenty times a second, each on a
- * connection of its own.
+ * Pings every server of a group every 50 ms and records when it replied, as an independent measure
+ * of availability.
  */
 final class Pulses implements AutoCloseable {
 
@@ -38,12 +38,12 @@ final class Pulses implements AutoCloseable {
           rest();
         }
       } catch (IOException e) {
-        rest(); // It is away, and asked again.
+        rest(); // The server is down; reconnect.
       }
     }
   }
 
-  /** Whatever it says, it answers. */
+  /** Any reply counts, including an error. */
   private void awaitAnswer(RespClient client) throws IOException {
     while (!stopped) {
       try {
@@ -51,7 +51,7 @@ final class Pulses implements AutoCloseable {
         answersOf(client.port).add(System.nanoTime());
         return;
       } catch (SocketTimeoutException e) {
-        // One that hangs may go on.
+        // A paused server may resume; keep waiting.
       }
     }
   }
@@ -62,13 +62,13 @@ final class Pulses implements AutoCloseable {
 
   private static void rest() {
     try {
-      TimeUnit.MILLISECONDS.sleep(PERIOD_MILLIS); // Not a wait for anything: a measure's period.
+      TimeUnit.MILLISECONDS.sleep(PERIOD_MILLIS); // The sampling interval.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // The process is ending.
     }
   }
 
-  /** The longest time without an answer of a server between two instants. */
+  /** The longest interval between two times in which a server did not reply. */
   long longestSilenceNanos(int port, long from, long to) {
     long longest = 0;
     long last = from;

@@ -13,10 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGTERM is a request: data that cannot be saved stays in a running server. */
+/** A server that cannot save its data on SIGTERM keeps running. */
 final class RefusedEndTest {
   @Test
-  void theNextSignalEndsItOnceTheDiskWorks(@TempDir Path folder) throws Exception {
+  void theNextSignalStopsTheServerOnceItCanSave(@TempDir Path folder) throws Exception {
     int port = Ports.free(1).get(0);
     List<String> command = List.of(Product.launcher(), "server", "--port", "" + port);
     try (ServerProcess server = ServerProcess.start(command, folder, "server", port)) {

@@ -13,10 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All bundled servers of a group are told to end, one after the other, while somebody writes. */
+/** Restarts the bundled servers of a group one at a time, under writes, without losing a write. */
 final class RollingRestartTest {
 
-  /** No server is away for so long: whatever moves the primary is no failover. */
+  /** Longer than any restart, so a change of master can only be a handover. */
   private static final int DOWN_AFTER_MILLIS = 120_000;
 
   private static final int END_SECONDS = 30;
@@ -25,7 +25,7 @@ final class RollingRestartTest {
   @TempDir private Path folder;
 
   @Test
-  void masterHandsOverBeforeItEnds() throws IOException, InterruptedException {
+  void masterHandsOverBeforeItShutsDown() throws IOException, InterruptedException {
     ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, DataServers.BUNDLED.commands());
     try (ProcessGroup group = ProcessGroup.start(setup, folder)) {
       SentinelWriter all = Bundled.calmWriter(group, "all");

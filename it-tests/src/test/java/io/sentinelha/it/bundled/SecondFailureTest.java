@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The primary of a lossless group dies, and something else fails before all is well again. */
+/** The master of a lossless group dies, and a second failure follows before the group recovers. */
 final class SecondFailureTest {
 
   @TempDir private Path folder;
@@ -35,7 +35,7 @@ final class SecondFailureTest {
       write(group, "second");
       second.pause();
       Await.until(
-          "nobody is promoted while the first may have the last writes",
+          "the failover is aborted because the first master may have the latest writes",
           Bundled.PATIENCE_MILLIS,
           () -> hasSaid(group, "-failover-abort-unsafe"));
 
@@ -52,8 +52,7 @@ final class SecondFailureTest {
   }
 
   @Test
-  void aMasterThatLostItsDataConfirmsNoWriteUntilTheReplicasReturnAndStatusSaysThat()
-      throws Exception {
+  void statusReportsThatAnEmptyMasterConfirmsNoWriteUntilTheReplicasReturn() throws Exception {
     try (ProcessGroup group = start()) {
       makeLossless(group);
       write(group, "first");
@@ -62,7 +61,7 @@ final class SecondFailureTest {
       List<ServerProcess> replicas = group.servers().stream().filter(s -> s != first).toList();
       Bundled.awaitSameData(group);
       for (ServerProcess supervisor : group.supervisors()) {
-        supervisor.pause(); // Nobody is promoted before all are dead.
+        supervisor.pause(); // Prevents a failover until all servers are killed.
       }
       for (ServerProcess server : group.servers()) {
         server.kill();

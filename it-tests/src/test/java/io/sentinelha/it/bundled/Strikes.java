@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** What one round does to the servers of a group, and the list of it. */
+/** Kills, pauses and restarts the servers of a group in one round, and records each outage. */
 final class Strikes {
 
   private static final int SHORTEST_LAG_MILLIS = 100;
@@ -25,10 +25,10 @@ final class Strikes {
   private final Random random;
   private final List<Outage> outages = new ArrayList<>();
 
-  /** The primary as the round begins. */
+  /** The master at the start of the round. */
   final ServerProcess primary;
 
-  /** The others, in an order that was drawn. */
+  /** The replicas, in random order. */
   final List<ServerProcess> replicas;
 
   Strikes(ProcessGroup group, Announcements announcements, Ledger ledger, Random random) {
@@ -53,7 +53,7 @@ final class Strikes {
     return outage;
   }
 
-  /** SIGKILL to all at once. */
+  /** Sends SIGKILL to all of them at once. */
   List<Outage> kill(ServerProcess... servers) throws InterruptedException {
     List<Outage> begun = new ArrayList<>();
     for (ServerProcess server : servers) {
@@ -66,7 +66,7 @@ final class Strikes {
     return begun;
   }
 
-  /** The command of that name. */
+  /** Sends SHUTDOWN and waits for the process to exit. */
   Outage shutDown(ServerProcess server) throws IOException, InterruptedException {
     Outage outage = begin(server, Kind.ENDED);
     try (RespClient client = group.serverAt(server.port)) {
@@ -81,7 +81,7 @@ final class Strikes {
     outage.end();
   }
 
-  /** SIGSTOP, and SIGCONT after a time that is drawn. */
+  /** Sends SIGSTOP, and SIGCONT after a random time. */
   void hang(ServerProcess server, int fromMillis, int toMillis)
       throws IOException, InterruptedException {
     Outage outage = begin(server, Kind.HUNG);
@@ -91,21 +91,21 @@ final class Strikes {
     outage.end();
   }
 
-  /** Stops a server for too short a time to be missed, so that it lags when others are killed. */
+  /** Pauses a server for less than down-after, so that it lags when the others are killed. */
   void holdBack(ServerProcess server) throws IOException, InterruptedException {
     server.pause();
     pass(SHORTEST_LAG_MILLIS, LONGEST_LAG_MILLIS);
   }
 
-  /** Lets a time pass that is drawn. Not a wait for anything: it is what the round tries. */
+  /** Sleeps for a random time. The delay is part of the fault, not a wait for a condition. */
   void pass(int fromMillis, int toMillis) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(fromMillis + random.nextInt(toMillis - fromMillis + 1));
   }
 
-  /** Waits until a supervisor has said that another server takes the place of a lost primary. */
+  /** Waits until a supervisor publishes {@code +switch-master} to another server. */
   void awaitReplacement(Outage lost) {
     Await.until(
-        "primary " + lost.port + " is replaced",
+        "master " + lost.port + " is replaced",
         Bundled.PATIENCE_MILLIS,
         () ->
             announcements.since(lost.beganNanos).stream()
@@ -113,23 +113,23 @@ final class Strikes {
   }
 
   /**
-   * Asks the only replica that lives what it has of the writes of a killed primary, once it has
-   * read all that it got.
+   * Records which writes of a killed master the only live replica has, after the replica has
+   * applied all that it received.
    */
   void askSurvivor(Outage lost, ServerProcess survivor) {
     Await.until(
-        "replica " + survivor.port + " has noticed the end of " + lost.port,
+        "replica " + survivor.port + " has lost its link to " + lost.port,
         Bundled.PATIENCE_MILLIS,
         () -> {
           Map<String, String> info = Bundled.replication(group, survivor.port);
-          // True from then on, as long as the primary stays away.
+          // Remains true for as long as the master is down.
           return !info.getOrDefault("role", "slave").equals("slave")
               || "down".equals(info.get("master_link_status"));
         });
     ledger.ask(lost, List.of(survivor.port));
   }
 
-  /** Asks replicas that were started again what their disks have of the writes of the primary. */
+  /** Records which writes of the killed master the restarted replicas loaded from disk. */
   void askReturned(Outage lost, List<Outage> returned) {
     ledger.ask(lost, returned.stream().map(outage -> outage.port).toList());
   }

@@ -22,12 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Where writes wait for one replica, no acknowledged write is thrown away that a server had which
- * lived all the time, and no supervisor finds a primary down that answers.
+ * With {@code sync-replicas 1}, no acknowledged write is lost if a server that had it stayed alive,
+ * and no supervisor marks a responsive master as down.
  */
 final class SyncFaultsTest {
 
-  /** Without a number of rounds, one of each kind: all of them take a quarter of an hour. */
+  /** By default only a sample of the faults runs; all of them take 15 minutes. */
   private static final boolean IS_THOROUGH = System.getProperty("sync.faults") != null;
 
   private static final int ROUNDS = Bundled.rounds("sync.faults", 1);
@@ -36,12 +36,12 @@ final class SyncFaultsTest {
   private static final int SHORTEST_HANG_MILLIS = 1_200;
   private static final int LONGEST_HANG_MILLIS = 10_000;
 
-  /** A failover falls into it, and the time after it. */
+  /** Long enough to cover a failover and the time after it. */
   private static final int ABSENCE_MILLIS = 4_000;
 
   private static final int AT_ONCE_MILLIS = 80;
 
-  /** One server is struck, and comes back. */
+  /** Faults in which one server fails and returns. */
   enum One implements Fault {
     PRIMARY_KILLED {
       @Override
@@ -98,14 +98,14 @@ final class SyncFaultsTest {
     }
   }
 
-  /** Which two are killed at once. One of the replicas lags behind the other. */
+  /** Which two servers are killed at once. One replica lags behind the other. */
   enum Two {
     BOTH_REPLICAS,
     PRIMARY_AND_FURTHEST,
     PRIMARY_AND_OTHER
   }
 
-  /** How they come back. */
+  /** The order in which the killed servers restart. */
   enum Return {
     IN_TURN,
     IN_REVERSE,
@@ -125,13 +125,14 @@ final class SyncFaultsTest {
 
   @ParameterizedTest
   @MethodSource("faults")
-  void oneIsStruck(One fault, TestReporter reporter) throws IOException, InterruptedException {
+  void oneServerFails(One fault, TestReporter reporter) throws IOException, InterruptedException {
     survive(Map.of(fault.name(), fault), reporter);
   }
 
   @ParameterizedTest
   @MethodSource("victims")
-  void twoAreKilled(Two victims, TestReporter reporter) throws IOException, InterruptedException {
+  void twoServersAreKilled(Two victims, TestReporter reporter)
+      throws IOException, InterruptedException {
     Map<String, Fault> faults = new LinkedHashMap<>();
     for (Return order : IS_THOROUGH ? Return.values() : new Return[] {Return.IN_REVERSE}) {
       faults.put(victims + "_" + order, strikes -> killTwo(strikes, victims, order));
@@ -145,11 +146,11 @@ final class SyncFaultsTest {
     survive(Map.of("ALL", SyncFaultsTest::killAll), reporter, "--appendonly", "yes");
   }
 
-  /** Rounds of each fault with one group; what went wrong in any is told when all are over. */
+  /** Runs all rounds against one group, and reports the failed ones at the end. */
   private void survive(Map<String, Fault> faults, TestReporter reporter, String... directives)
       throws IOException, InterruptedException {
     List<Outcome> bad = new ArrayList<>();
-    // Seeds that are near each other would begin with nearly the same number.
+    // Similar seeds would give Random almost the same first value.
     Random random = new Random(new SplittableRandom(SEED).nextLong());
     try (Ordeal ordeal = Ordeal.begin(folder, directives)) {
       for (int round = 1; round <= ROUNDS; round++) {
@@ -193,7 +194,7 @@ final class SyncFaultsTest {
     strikes.start(outages.get(order == Return.IN_REVERSE ? 0 : 1));
   }
 
-  /** The primary stays away until one of the replicas has taken its place. */
+  /** The master stays down until a replica has replaced it. */
   private static void killAll(Strikes strikes) throws IOException, InterruptedException {
     ServerProcess furthest = strikes.replicas.get(0);
     ServerProcess lagging = strikes.replicas.get(1);

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where writes wait for one replica, no write that was acknowledged is lost with the primary. */
+/** With {@code sync-replicas 1}, killing the master loses no acknowledged write. */
 final class SyncReplicasTest {
 
   private static final String ROUNDS = "sync.kills";
@@ -68,7 +68,7 @@ final class SyncReplicasTest {
 
   private ProcessGroup start() throws IOException {
     List<List<String>> servers = DataServers.BUNDLED.commands("--sync-replicas", "1");
-    // Without it the leader waits only 100 ms for fresh offsets, and may choose by old ones.
+    // Otherwise the leader waits only 100 ms for current offsets, and may select by stale ones.
     List<String> lossless = List.of("sentinel write-safety " + ProcessGroup.NAME + " lossless");
     return ProcessGroup.start(
         Product.group(DOWN_AFTER_MILLIS, servers, lossless, Optional.empty()), folder);
@@ -86,7 +86,7 @@ final class SyncReplicasTest {
 
       int primary = group.awaitSwitch(Bundled.PATIENCE_MILLIS);
       assertThat(offsetOfTheOther(group, failing.port, primary))
-          .as("%s: how far the other replica came, -1 if it has to begin anew", round)
+          .as("%s: offset of the other replica, -1 after a full sync", round)
           .isBetween(1L, lastOffset(group, primary));
       Bundled.awaitWritesElsewhere(writers, failing.port, struck);
       writers.forEach(SentinelWriter::close);
@@ -116,8 +116,8 @@ final class SyncReplicasTest {
   }
 
   /**
-   * How far a server came in the history of the killed primary. Each notes that when it goes on
-   * under a new one, so nobody has to ask in the moment between.
+   * The offset that a server reached under the killed master. The server keeps it as {@code
+   * second_repl_offset}, so the test need not sample it during the failover.
    */
   private static long lastOffset(ProcessGroup group, int port) throws IOException {
     return Long.parseLong(

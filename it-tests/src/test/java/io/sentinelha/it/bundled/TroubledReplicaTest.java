@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bundled replica of redis-server on a machine that makes it hard. */
+/** A bundled replica of redis-server copes with an unreachable address and an unwritable AOF. */
 final class TroubledReplicaTest {
 
   @TempDir private Path folder;
@@ -59,7 +59,7 @@ final class TroubledReplicaTest {
   }
 
   @Test
-  void itFindsTheMasterAtTheSecondAddressOfAName() throws Exception {
+  void replicaFindsTheMasterAtTheSecondAddressOfAHostName() throws Exception {
     Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 two\n127.0.0.1 two\n");
     try (ServerProcess replica = replica("-Djdk.net.hosts.file=" + hosts, "two")) {
       awaitCopy();
@@ -69,7 +69,7 @@ final class TroubledReplicaTest {
   }
 
   @Test
-  void itFollowsOnWhenMoreThanItsHeapCannotBeAppended() throws Exception {
+  void replicationContinuesWhenUnwritableAofDataExceedsTheHeap() throws Exception {
     String value = "x".repeat(100_000);
     try (ServerProcess replica = replica("-Xmx128m", "127.0.0.1")) {
       awaitCopy();

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A fresh group in containers for every story. */
+/** Runs a test scenario against a new group of containers. */
 final class Chaos {
 
-  /** With these the supervisors know each other by name, too, and keep a list of members. */
+  /** Directives that make the supervisors a cluster with static discovery by host name. */
   static final String[] MEMBERS = {
     ContainerGroup.BY_NAME,
     "node.name sup@supervisor{n}.group",
@@ -26,7 +26,7 @@ final class Chaos {
 
   private static final int FAILOVER_TIMEOUT_MILLIS = 20_000;
 
-  /** What happens to a group, and what must be true afterwards. */
+  /** The faults and assertions of one test. */
   @FunctionalInterface
   interface Story {
     void tell(ContainerGroup group) throws Exception;
@@ -35,7 +35,7 @@ final class Chaos {
   private Chaos() {}
 
   /**
-   * Tells a story on redis-server. When it does not end well, prints what the supervisors logged.
+   * Runs a scenario with redis-server nodes, and prints the supervisors' logs if it fails.
    *
    * @param more lines for every supervisor's configuration
    */
@@ -60,7 +60,7 @@ final class Chaos {
     }
   }
 
-  /** A machine that builds and tests stalls at times; nobody wants to wait half a minute for it. */
+  /** A loaded machine can trigger TILT mode, which by default would delay the test by 30 s. */
   static void shortenTilt(ContainerGroup group) throws IOException {
     for (ContainerNode supervisor : group.supervisors()) {
       order(supervisor, "SENTINEL", "DEBUG", "tilt-period", "2000");
@@ -76,7 +76,7 @@ final class Chaos {
     }
   }
 
-  /** The fields of the master as a supervisor shows them. */
+  /** The reply of one supervisor to SENTINEL MASTER. */
   static Map<String, String> primaryView(ContainerNode supervisor) throws IOException {
     try (RespClient client = supervisor.connect()) {
       return RespClient.toMap(client.call("SENTINEL", "MASTER", ContainerGroup.NAME));

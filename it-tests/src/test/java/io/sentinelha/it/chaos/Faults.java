@@ -12,7 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Each fault returns when the group has coped with it; the caller heals what is left. */
+/**
+ * Injects one fault into a group of containers and waits until the group accepts writes again. The
+ * caller heals the group afterwards.
+ */
 record Faults(ContainerGroup group, Machines machines, SentinelWriter writer, Random random) {
 
   private static final int PATIENCE_MILLIS = 120_000;
@@ -105,10 +108,10 @@ record Faults(ContainerGroup group, Machines machines, SentinelWriter writer, Ra
     }
   }
 
-  /** Lets this supervisor lead a failover, and die at an event or at one of its crash points. */
+  /** Makes this supervisor the leader of a failover, and kills it at an event or a crash point. */
   private void killLeader(ContainerNode leader, String moment)
       throws IOException, InterruptedException {
-    // With a quorum above their number the others vote, but do not begin.
+    // With an unreachable quorum, the other supervisors vote but never start an election.
     setQuorum(others(leader), ContainerGroup.NODES + 1);
     if (moment.startsWith("crash")) {
       Chaos.order(leader, "SENTINEL", "SIMULATE-FAILURE", moment);

@@ -24,8 +24,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The images of the tests. Those made of files of this machine are made once per state of these
- * files; the supervisor's is the shipped one, on bases of this machine, with this build's program.
+ * Builds the Docker images of the tests from local files, and rebuilds them when those files
+ * change. The supervisor's image uses the shipped Dockerfile with a local base image and this
+ * build's jar.
  *
  * @param supervisor runs {@code sentinel}
  * @param redis has redis-server
@@ -39,20 +40,20 @@ public record Images(String supervisor, String redis, String network) {
   private static final Duration KEPT = Duration.ofDays(1);
   private static final int BUILD_MINUTES = 5;
 
-  /** What a Java without a screen loads of its own, and may need libraries of the system for. */
+  /** The JDK libraries of a headless JVM, whose system dependencies the image needs. */
   private static final List<String> JAVA_LIBRARIES =
       List.of("libjava.so", "libnet.so", "libnio.so", "libzip.so", "server/libjvm.so");
 
-  /** What Netty's native part loads. */
+  /** System libraries that Netty's native transport loads. */
   private static final List<String> NATIVE_LIBRARIES =
       List.of("libdl.so.2", "libpthread.so.0", "librt.so.1", "libresolv.so.2");
 
   private static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
-  /** Makes what is not there yet. */
+  /** Builds the images that do not exist yet. */
   static Images make() throws IOException {
     DockerClient client = DockerEngine.client();
-    // Test classes run side by side: one builds, the others find it built.
+    // Test classes run in parallel; the lock lets only one of them build.
     try (FileChannel lock =
         FileChannel.open(
             Path.of("target", "images.lock"),
@@ -66,7 +67,7 @@ public record Images(String supervisor, String redis, String network) {
     }
   }
 
-  /** A machine without Java that can unpack an archive and install a package. */
+  /** An image without Java that can unpack an archive and install a Debian package. */
   public static String bareMachine() throws IOException {
     return imported(
         DockerEngine.client(),
@@ -93,7 +94,7 @@ public record Images(String supervisor, String redis, String network) {
         .libraries(extensions.resolve("libxt_statistic.so"));
   }
 
-  /** Shells, the libraries that Java needs, and these programs. */
+  /** Shells, the libraries that the JVM needs, and the given programs. */
   private static Rootfs system(String more) throws IOException {
     Rootfs base = programs("bash mkdir rm " + more);
     for (String name : List.of("sh", "bash", "cat", "sleep")) {
@@ -105,7 +106,7 @@ public record Images(String supervisor, String redis, String network) {
     return withJavaLibraries(base);
   }
 
-  /** The JDK of this test, and what the Dockerfile calls besides it. */
+  /** The JDK that runs this test, and the other programs that the Dockerfile calls. */
   private static Rootfs developmentKit() throws IOException {
     Rootfs kit = system("cp mv chmod ldd");
     for (String folder : List.of("bin", "conf", "jmods", "legal", "lib")) {
@@ -123,7 +124,7 @@ public record Images(String supervisor, String redis, String network) {
     return rootfs.without(JAVA_HOME);
   }
 
-  /** Where the libraries of this machine's architecture are. */
+  /** The directory of the system libraries for this architecture. */
   static Path libraryFolder() throws IOException {
     for (Path library : Rootfs.librariesOf(Path.of("/bin/sh"))) {
       Path folder = library.getParent();
@@ -131,7 +132,7 @@ public record Images(String supervisor, String redis, String network) {
         return folder.toRealPath();
       }
     }
-    throw new IOException("no C library is found; these images need one of Linux with glibc");
+    throw new IOException("libc.so.6 was not found; building these images needs Linux with glibc");
   }
 
   private static String imported(DockerClient client, String name, Rootfs rootfs)
@@ -203,7 +204,7 @@ public record Images(String supervisor, String redis, String network) {
     return !client.listImagesCmd().withReferenceFilter(PREFIX + name + ":" + tag).exec().isEmpty();
   }
 
-  /** Images of former states. A recent one may be another run's. */
+  /** Removes outdated images. Recent ones are kept, because another run may be using them. */
   private static void removeOld(DockerClient client, String name) {
     long limit = Instant.now().minus(KEPT).getEpochSecond();
     for (Image image : client.listImagesCmd().withReferenceFilter(PREFIX + name).exec()) {
@@ -211,7 +212,7 @@ public record Images(String supervisor, String redis, String network) {
         try {
           client.removeImageCmd(image.getId()).exec();
         } catch (ConflictException e) {
-          assert image.getId() != null; // In use after all; removed another time.
+          assert image.getId() != null; // Still in use; a later run removes it.
         }
       }
     }

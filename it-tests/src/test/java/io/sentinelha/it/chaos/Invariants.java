@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** What must hold of everything that the supervisors remember and have recorded. */
+/** Checks the safety invariants of elections against the supervisors' histories and recordings. */
 final class Invariants {
 
   private static final Pattern VOTE = Pattern.compile("\\+vote-for-leader (\\w+) (\\d+)");
 
-  /** Facts that have one value for ever, whoever tells them. */
+  /** Facts, such as the leader of an epoch, on which all supervisors must always agree. */
   private final Map<String, String> facts = new TreeMap<>();
 
   /** An epoch has one leader and one new master. */
@@ -38,7 +38,7 @@ final class Invariants {
     }
   }
 
-  /** A replay decides the same, and through all its lives a supervisor votes once in an epoch. */
+  /** The replay matches the recording, and the supervisor voted once per epoch across restarts. */
   void checkRecording(ContainerNode supervisor, Path recording) throws IOException {
     String replay = Programs.run(recording, Product.launcher(), "replay", recording.toString());
     assertThat(replay).contains("\nthe replay matches the recording");

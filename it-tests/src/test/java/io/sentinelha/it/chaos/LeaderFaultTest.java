@@ -23,7 +23,7 @@ final class LeaderFaultTest {
           ContainerNode old = group.servers().get(0);
           ContainerNode leader = group.supervisors().get(0);
           List<ContainerNode> others = group.supervisors().subList(1, 3);
-          // More than there are: the others vote, but never begin on their own.
+          // With an unreachable quorum, the other supervisors vote but never start an election.
           for (ContainerNode other : others) {
             Chaos.order(other, "SENTINEL", "SET", ContainerGroup.NAME, "quorum", "4");
           }

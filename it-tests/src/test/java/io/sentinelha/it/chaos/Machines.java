@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.testcontainers.containers.BindMode;
 
-/** A small disk, a clock that can be set and a recording for each supervisor in a container. */
+/** Gives each supervisor container a small disk, an adjustable clock and a recording directory. */
 final class Machines {
 
   private final Path folder;
@@ -78,7 +78,7 @@ final class Machines {
     return folder.resolve(supervisor.name).resolve("recording");
   }
 
-  /** Sets the time of day so far off; the monotonic clock stays, as under a step by NTP. */
+  /** Offsets the wall clock. The monotonic clock is unaffected, as in an NTP step. */
   void setClock(ContainerNode supervisor, int seconds) throws IOException {
     Path next = Files.writeString(folder.resolve("clock"), String.format("%+d%n", seconds));
     Files.move(

@@ -3,7 +3,7 @@ package io.sentinelha.it.chaos;
 import org.testcontainers.images.ImagePullPolicy;
 import org.testcontainers.utility.DockerImageName;
 
-/** Named in testcontainers.properties: an image that is not here fails the test at once. */
+/** A pull policy, set in testcontainers.properties, under which a missing image fails the test. */
 public final class NeverPull implements ImagePullPolicy {
 
   @Override

@@ -11,7 +11,7 @@ final class NewAddressTest {
   private static final int FAILOVER_MILLIS = 60_000;
 
   @Test
-  void serversAreFoundByTheirNamesWithoutAnOrder() throws Exception {
+  void serversAreRediscoveredByHostName() throws Exception {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
@@ -30,7 +30,7 @@ final class NewAddressTest {
   }
 
   @Test
-  void aSupervisorTakesItsPlaceAgainWhileTheOldPrimaryIsDead() throws Exception {
+  void aReplacedSupervisorRejoinsWhileTheOldMasterIsDown() throws Exception {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Supervisors talk to each other over a bad network. */
+/** The network between the supervisors drops 30% of the packets. */
 final class PacketLossTest {
 
   private static final int DOWN_AFTER_MILLIS = 5_000;
@@ -30,7 +30,7 @@ final class PacketLossTest {
           ContainerNode old = group.servers().get(0);
           long end = System.nanoTime() + WATCHED_NANOS;
           Await.until(
-              "the time to watch is over",
+              "the observation period ends",
               2 * (int) TimeUnit.NANOSECONDS.toMillis(WATCHED_NANOS),
               () -> {
                 assertUndisturbed(group, old);

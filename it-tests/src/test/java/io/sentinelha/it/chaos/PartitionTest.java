@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The network falls into two parts; clients are in both. */
+/** Network partitions between containers, with a client on the old master's side. */
 final class PartitionTest {
 
   private static final int DOWN_AFTER_MILLIS = 2_000;
   private static final int FAILOVER_MILLIS = 60_000;
   private static final int LAG_SECONDS = 2;
 
-  /** A data node looks at its replicas' lag once a second, and counts it in whole seconds. */
+  /** A server checks its replicas' lag once a second, and counts it in whole seconds. */
   private static final long WINDOW_MILLIS = (LAG_SECONDS + 2) * 1_000L;
 
   @Test
@@ -50,7 +50,7 @@ final class PartitionTest {
             Cut cut = Cut.of(group, writer, old);
             ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS);
             Await.until(
-                "the cut-off primary refuses writes",
+                "the isolated master refuses writes",
                 FAILOVER_MILLIS,
                 () -> writer.refusal().contains("NOREPLICAS"));
 
@@ -78,7 +78,7 @@ final class PartitionTest {
 
           ContainerNode primary = group.awaitOtherPrimary(old, FAILOVER_MILLIS, majority);
           Await.until(
-              "the minority knows that it is one",
+              "the minority reports NOQUORUM",
               FAILOVER_MILLIS,
               () -> checkQuorum(minority).contains("NOQUORUM"));
           assertThat(group.masterAt(minority).name).isEqualTo(old.name);
@@ -105,7 +105,7 @@ final class PartitionTest {
     }
   }
 
-  /** The primary alone with its client on one side, everybody else on the other. */
+  /** A partition that isolates the master and its client from all other nodes. */
   private record Cut(ContainerGroup group, PinnedWriter writer, ContainerNode old, long nanos) {
 
     static Cut of(ContainerGroup group, PinnedWriter writer, ContainerNode old) throws Exception {
@@ -121,17 +121,17 @@ final class PartitionTest {
       return new Cut(group, writer, old, System.nanoTime());
     }
 
-    /** Waits until the former primary has acknowledged something that the new one cannot have. */
+    /** Waits until the old master has acknowledged a write that the new master cannot have. */
     void awaitWriteAfter(ContainerNode primary) throws Exception {
       assertThat(primary.isPrimary()).isTrue();
       int before = writer.acknowledged().size();
       Await.until(
-          "the cut-off primary still takes writes",
+          "the isolated master still takes writes",
           FAILOVER_MILLIS,
           () -> writer.acknowledged().size() > before);
     }
 
-    /** Joins the parts, waits until all follow the new primary, and counts. */
+    /** Ends the partition, waits until the group is healthy, and counts the lost writes. */
     Loss heal(ContainerNode primary) throws Exception {
       old.heal();
       group.awaitHealthy(primary);
@@ -141,10 +141,10 @@ final class PartitionTest {
   }
 
   /**
-   * What the partition cost.
+   * The writes lost in the partition.
    *
-   * @param acknowledged all writes that the former primary acknowledged
-   * @param missing those of them that the new primary lacks
+   * @param acknowledged all writes that the former master acknowledged
+   * @param missing those of them that the new master lacks
    * @param cut the moment of the partition
    */
   private record Loss(int acknowledged, List<PinnedWriter.Acknowledged> missing, long cut) {
@@ -153,7 +153,7 @@ final class PartitionTest {
       return missing.size();
     }
 
-    /** From the cut to the last acknowledgement that was not kept; negative for before. */
+    /** From the start of the partition to the last lost write; negative if that came first. */
     long lastMillis() {
       return missing.stream()
           .mapToLong(write -> TimeUnit.NANOSECONDS.toMillis(write.nanos() - cut))
@@ -163,7 +163,7 @@ final class PartitionTest {
 
     void print(String how) {
       System.out.printf(
-          "partition %s: %d of %d acknowledged writes lost, the last one %d ms after the cut%n",
+          "partition %s: %d of %d acknowledged writes lost, the last one %d ms into the partition%n",
           how, count(), acknowledged, lastMillis());
     }
   }

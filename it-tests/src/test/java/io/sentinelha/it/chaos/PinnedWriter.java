@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client that knows one server only, as one does that is cut off together with it: it writes key
- * after key there and remembers what was acknowledged.
+ * A client that writes to one fixed server, like a client partitioned together with it, and records
+ * the acknowledged writes.
  */
 final class PinnedWriter implements AutoCloseable {
 
@@ -45,7 +45,7 @@ final class PinnedWriter implements AutoCloseable {
           LockSupport.parkNanos(PAUSE_NANOS);
         }
       } catch (IOException e) {
-        LockSupport.parkNanos(PAUSE_NANOS); // Tried again: its clients were killed, or it is away.
+        LockSupport.parkNanos(PAUSE_NANOS); // Disconnected or down; reconnect.
       }
     }
   }
@@ -58,7 +58,7 @@ final class PinnedWriter implements AutoCloseable {
     return List.copyOf(acknowledged);
   }
 
-  /** The last error that the server answered; empty if there was none. */
+  /** The server's last error reply; empty if there was none. */
   String refusal() {
     return refusal;
   }

@@ -8,7 +8,7 @@ import io.sentinelha.resp.RespValue;
 import io.sentinelha.resp.client.RespClient;
 import org.junit.jupiter.api.Test;
 
-/** The primary dies, loses its cable, or hangs. */
+/** The master's container is killed, disconnected or paused. */
 final class PrimaryFaultTest {
 
   private static final int DOWN_AFTER_MILLIS = 2_000;
@@ -41,7 +41,7 @@ final class PrimaryFaultTest {
   }
 
   @Test
-  void aPrimaryThatHungIsNeverNamedAgainAndTakesNoWritesOnceItFollows() throws Exception {
+  void aResumedMasterIsNeverReportedAgainAndRefusesWritesAsAReplica() throws Exception {
     Chaos.with(
         DOWN_AFTER_MILLIS,
         group -> {
@@ -51,7 +51,7 @@ final class PrimaryFaultTest {
           old.unpause();
 
           Await.until(
-              "the former primary follows",
+              "the former master follows",
               FAILOVER_MILLIS,
               () -> {
                 for (ContainerNode supervisor : group.supervisors()) {
@@ -61,10 +61,11 @@ final class PrimaryFaultTest {
               });
 
           Await.until(
-              "the former primary has answered a write",
+              "the former master has answered a write",
               FAILOVER_MILLIS,
               () -> {
-                // Each supervisor that tells it to follow sends its clients away once more.
+                // Retried, because each supervisor that sends REPLICAOF also disconnects the
+                // clients.
                 try (RespClient client = old.connect()) {
                   RespValue reply = client.call("SET", "late", "1");
                   assertThat(reply.toString()).contains("READONLY");

@@ -18,20 +18,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The files of an image, taken from this machine: programs with the libraries that they load, at
- * the same places.
- */
+/** The root file system of an image, assembled from local programs and their shared libraries. */
 final class Rootfs {
 
   private static final Pattern LIBRARY = Pattern.compile("(/\\S+) \\(0x");
   private static final List<String> FOLDERS =
       List.of("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin");
 
-  /** What is where in the image. */
+  /** Source files by their path in the image. */
   private final SortedMap<String, Path> files = new TreeMap<>();
 
-  /** A program with its libraries, wherever it is installed. */
+  /** Adds an installed program and its libraries. */
   Rootfs program(String name) throws IOException {
     for (String folder : FOLDERS) {
       Path candidate = Path.of(folder, name);
@@ -42,13 +39,13 @@ final class Rootfs {
     throw new IOException(name + " is not installed; bin/test --all installs what is missing");
   }
 
-  /** One file, without its libraries. */
+  /** Adds one file, without its libraries. */
   Rootfs file(Path file) throws IOException {
     files.put(file.toString(), file.toRealPath());
     return this;
   }
 
-  /** The libraries of a program or of a library. */
+  /** Adds the shared libraries that a binary loads. */
   Rootfs libraries(Path binary) throws IOException {
     for (Path library : librariesOf(binary)) {
       file(library);
@@ -65,7 +62,7 @@ final class Rootfs {
     return libraries;
   }
 
-  /** A whole folder, symbolic links followed, under another name. */
+  /** Adds a directory tree at another path, following symbolic links. */
   Rootfs tree(Path folder, String target) throws IOException {
     try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -75,13 +72,13 @@ final class Rootfs {
     return this;
   }
 
-  /** Leaves out what lies below a folder. */
+  /** Removes everything below a directory. */
   Rootfs without(Path folder) {
     files.keySet().removeIf(name -> Path.of(name).startsWith(folder));
     return this;
   }
 
-  /** Another one whenever a file is another one. */
+  /** A hash of all paths, sizes and modification times. */
   String fingerprint() throws IOException {
     StringBuilder list = new StringBuilder();
     for (Map.Entry<String, Path> entry : files.entrySet()) {
@@ -98,7 +95,7 @@ final class Rootfs {
     }
   }
 
-  /** Makes an archive of everything, with an open {@code /tmp}, that belongs to root. */
+  /** Writes a tar archive, owned by root, with a world-writable {@code /tmp}. */
   void archive(Path archive) throws IOException {
     try (Scratch scratch = Scratch.create()) {
       Path root = scratch.folder();
@@ -114,7 +111,7 @@ final class Rootfs {
     }
   }
 
-  /** What a program printed until its end; ldd fails for what needs no libraries. */
+  /** Returns a program's output and ignores its status, because ldd fails for static binaries. */
   private static String output(String... command) throws IOException {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Faults in an order that a seed gives, on a lossless group under a writer. {@code make chaos} runs
- * it for longer. The seed repeats the faults, not the timing of real processes.
+ * Injects a seeded sequence of faults into a lossless group under writes. {@code make chaos} runs
+ * it for longer. The seed reproduces the faults, but not the timing of the processes.
  */
 final class SeededChaosTest {
 
@@ -72,7 +72,7 @@ final class SeededChaosTest {
         invariants.count("master"), invariants.count("vote"), writer.acknowledged().size());
   }
 
-  /** Every kind comes once before any comes again. */
+  /** Injects every kind of fault once before repeating any. */
   private void strike(Faults faults) throws Exception {
     List<Faults.Kind> deck = new ArrayList<>();
     long began = System.nanoTime();

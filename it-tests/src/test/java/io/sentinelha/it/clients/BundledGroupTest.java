@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What libraries do with replicas, they do with those of the bundled server. */
+/** Client libraries read from replicas that run the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class BundledGroupTest {
 

@@ -16,9 +16,9 @@ import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * What a user tells a library.
+ * The connection settings that a test passes to a client library.
  *
- * @param name of the primary
+ * @param name the name of the master
  * @param supervisors their ports
  * @param secrets when supervisors and servers ask for passwords
  * @param encryption when everything goes over TLS
@@ -31,16 +31,16 @@ record ClientSetup(
     Optional<Encryption> encryption) {
 
   /**
-   * How clients come in over TLS.
+   * The TLS settings of a client.
    *
-   * @param user at supervisors and servers
-   * @param authority who has signed all certificates, PEM
+   * @param user the ACL user on supervisors and servers
+   * @param authority the CA certificate, in PEM format
    */
   record Encryption(String user, Path authority) {
 
     static final String PASSWORD = "changeit";
 
-    /** Trusts the authority alone. */
+    /** Trusts only the test CA. */
     TrustManagerFactory trust() {
       try {
         TrustManagerFactory trust =
@@ -52,7 +52,7 @@ record ClientSetup(
       }
     }
 
-    /** The same as a file, under {@link #PASSWORD}. */
+    /** Writes the CA to a PKCS12 file protected by {@link #PASSWORD}. */
     File trustStore() {
       Path file = authority.resolveSibling("trust.p12");
       try (OutputStream out = Files.newOutputStream(file)) {
@@ -74,7 +74,7 @@ record ClientSetup(
     }
   }
 
-  /** What the supervisors are called; a certificate names it, too. */
+  /** The supervisors' host; with TLS, the name in the certificate. */
   String host() {
     return encryption.isPresent() ? "localhost" : "127.0.0.1";
   }

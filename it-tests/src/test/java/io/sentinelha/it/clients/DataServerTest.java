@@ -22,7 +22,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Usual clients work with the bundled server. */
+/** Common client libraries work with the bundled server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class DataServerTest {
 

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nothing goes over the network that is not encrypted, nobody gets in without a user, and all are
- * called by host names: libraries find the master, and find the next one when it dies.
+ * Client libraries follow a failover in a group that requires TLS and ACL users and announces host
+ * names.
  */
 final class EncryptedTest {
 
@@ -31,7 +31,7 @@ final class EncryptedTest {
       new GroupSettings.Secrets("for-supervisors", "for-servers");
   private static final String USER = "app";
 
-  /** As the page about operating has them. */
+  /** The permissions that the manual recommends for clients. */
   private static final String CLIENT_RIGHTS =
       "+ping +hello +client|setname +subscribe +psubscribe +sentinel|get-master-addr-by-name"
           + " +sentinel|master +sentinel|masters +sentinel|sentinels +sentinel|replicas"
@@ -82,7 +82,7 @@ final class EncryptedTest {
     }
   }
 
-  /** Signed by itself, so it is its own authority. */
+  /** A self-signed certificate, which also serves as the CA. */
   private void makeCertificate() throws IOException, InterruptedException {
     Tool.Outcome made =
         Tool.run(
@@ -142,7 +142,7 @@ final class EncryptedTest {
         Optional.of(new ClientSetup.Encryption(USER, folder.resolve("node.crt"))));
   }
 
-  /** Makes a client; it may need several attempts while the group begins. */
+  /** Connects a client of one library. */
   @FunctionalInterface
   private interface Library {
     SentinelClient connect(ClientSetup setup) throws IOException, InterruptedException;

@@ -11,14 +11,14 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Jedis' pool, which listens to every supervisor for a switch. It knows no replicas. */
+/** Adapts the Jedis pool, which subscribes to every supervisor and cannot read from replicas. */
 final class JedisSentinel implements SentinelClient {
 
   private final RedisSentinelClient client;
 
   JedisSentinel(ClientSetup setup) {
     if (setup.readFrom() != ReadFrom.PRIMARY) {
-      throw new IllegalArgumentException("Jedis reads from the primary");
+      throw new IllegalArgumentException("Jedis reads from the master");
     }
     this.client =
         RedisSentinelClient.builder()

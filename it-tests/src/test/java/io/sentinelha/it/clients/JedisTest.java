@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The Jedis Sentinel pool follows failovers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class JedisTest {
 

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /**
- * Lettuce in its two ways: a connection that asks a supervisor at each reconnection, and the
- * master-replica connection that subscribes to every supervisor's events.
+ * Adapts both kinds of Lettuce connection: the plain one, which asks a supervisor on each
+ * reconnect, and the master-replica one, which subscribes to every supervisor's events.
  */
 final class LettuceSentinel implements SentinelClient {
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The programs around the libraries of Node.js. They and their libraries, in the versions of the
- * lock file, live in a folder of the build's output, where they are installed when needed.
+ * Runs the Node.js client scripts. On first use it installs them in the build directory, with the
+ * library versions of the lock file.
  */
 final class NodeProgram {
 
@@ -21,7 +21,7 @@ final class NodeProgram {
   private static final Path FOLDER = Path.of("target", "clients", "node");
   private static final String LOCK_FILE = "package-lock.json";
 
-  /** Written last, so that an installation that was cut short is done again. */
+  /** Written last, so that an interrupted installation is repeated. */
   private static final Path INSTALLED = FOLDER.resolve("installed-" + LOCK_FILE);
 
   private static final Path TURN = FOLDER.resolve("turn");
@@ -33,7 +33,7 @@ final class NodeProgram {
     return Scripted.start(List.of("node", script), FOLDER, setup);
   }
 
-  /** Runs a script to its end. */
+  /** Runs a script to completion. */
   static Tool.Outcome run(String script, String argument) throws IOException, InterruptedException {
     install();
     return Tool.run(FOLDER, "node", script, argument);
@@ -44,7 +44,7 @@ final class NodeProgram {
     require(
         Tool.run(FOLDER, "node", "--version"),
         "this test needs Node.js 18 or later (Debian: apt-get install nodejs npm)");
-    // Tests run in several processes side by side.
+    // Tests run in parallel JVMs.
     try (FileChannel turn = FileChannel.open(TURN, CREATE, WRITE)) {
       turn.lock(); // Until it is closed.
       installInTurn();
@@ -55,7 +55,7 @@ final class NodeProgram {
     try (Stream<Path> files = Files.list(SOURCE)) {
       for (Path file : files.toList()) {
         Path copy = FOLDER.resolve(file.getFileName());
-        // A script that is already there may be read just now.
+        // Another JVM may be reading the script, so leave an unchanged one alone.
         if (!isSame(file, copy)) {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
         }
@@ -79,7 +79,7 @@ final class NodeProgram {
 
   private static void require(Tool.Outcome outcome, String otherwise) {
     if (!outcome.isSuccess()) {
-      throw new AssertionError(otherwise + "; it said:\n" + outcome.output());
+      throw new AssertionError(otherwise + "; output:\n" + outcome.output());
     }
   }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Supervisors and servers ask for different passwords, of clients and of each other. */
+/** Client libraries follow a failover when supervisors and servers require different passwords. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class PasswordsTest {
 
@@ -38,7 +38,7 @@ final class PasswordsTest {
   }
 
   @Test
-  void supervisorTellsNothingWithoutThePassword() throws IOException {
+  void supervisorRefusesUnauthenticatedClients() throws IOException {
     int port = group.supervisors().get(0).port;
     try (RespClient stranger = new RespClient(port, 1_000)) {
       RespValue reply = stranger.call("SENTINEL", "get-master-addr-by-name", ProcessGroup.NAME);

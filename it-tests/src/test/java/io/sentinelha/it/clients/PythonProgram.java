@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The program around redis-py, run by a Python that has it. */
+/** Runs the redis-py client scripts with a Python interpreter that has the library. */
 final class PythonProgram {
 
   private static final Path FOLDER = Path.of("src", "test", "resources", "clients", "python");
 
-  /** The system's own comes first: that is where a distribution's package puts the library. */
+  /**
+   * The system interpreter comes first, because distribution packages install the library there.
+   */
   private static final List<String> INTERPRETERS = List.of("/usr/bin/python3", "python3");
 
   private PythonProgram() {}
@@ -18,7 +20,7 @@ final class PythonProgram {
     return Scripted.start(List.of(interpreter(), "client.py"), FOLDER, setup);
   }
 
-  /** Runs a script to its end. */
+  /** Runs a script to completion. */
   static Tool.Outcome run(String script, String argument) throws IOException, InterruptedException {
     return Tool.run(FOLDER, interpreter(), script, argument);
   }

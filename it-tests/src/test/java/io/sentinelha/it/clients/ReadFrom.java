@@ -1,6 +1,6 @@
 package io.sentinelha.it.clients;
 
-/** Where a client is told to read. */
+/** Whether a client reads from the master or from replicas. */
 enum ReadFrom {
   PRIMARY,
   REPLICAS

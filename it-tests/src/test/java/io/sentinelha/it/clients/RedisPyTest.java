@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+/** redis-py follows failovers and reads from replicas. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RedisPyTest {
 
@@ -21,7 +22,7 @@ final class RedisPyTest {
   }
 
   @Test
-  void masterForAsksForThePrimaryAnew() throws IOException, InterruptedException {
+  void masterForRediscoversTheMaster() throws IOException, InterruptedException {
     try (Scripted client = PythonProgram.start(ClientSetup.of(group, ReadFrom.PRIMARY))) {
       Story story = new Story(group, client);
       story.primaryIsKilled();

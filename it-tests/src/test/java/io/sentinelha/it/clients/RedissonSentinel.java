@@ -12,7 +12,7 @@ import org.redisson.config.ReadMode;
 import org.redisson.config.SentinelServersConfig;
 import org.redisson.config.SslVerificationMode;
 
-/** Redisson, which asks a supervisor for everything once a second. */
+/** Adapts Redisson, which polls a supervisor for the topology once a second. */
 final class RedissonSentinel implements SentinelClient {
 
   private final RedissonClient client;

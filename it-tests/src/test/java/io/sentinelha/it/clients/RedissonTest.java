@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Redisson follows failovers and reads from replicas. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RedissonTest {
 

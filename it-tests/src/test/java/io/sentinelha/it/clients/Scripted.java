@@ -17,8 +17,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A library of another language, behind a program that reads one order per line and answers each
- * with one line: {@code ok}, {@code value X}, {@code none} or {@code error WHY}.
+ * Adapts a Python or Node.js library that runs in a child process. The child reads one command per
+ * line and replies with one line: {@code ok}, {@code value X}, {@code none} or {@code error WHY}.
  */
 final class Scripted implements SentinelClient {
 
@@ -37,8 +37,7 @@ final class Scripted implements SentinelClient {
   }
 
   /**
-   * Starts the program, which gets the setup as JSON behind its other arguments, and waits until it
-   * is connected.
+   * Starts the program with the setup as its last argument, in JSON, and waits until it connects.
    */
   static Scripted start(List<String> program, Path folder, ClientSetup setup) throws IOException {
     List<String> command = new ArrayList<>(program);
@@ -84,7 +83,7 @@ final class Scripted implements SentinelClient {
       }
       answers.put("error the program ended");
     } catch (IOException | InterruptedException e) {
-      Thread.currentThread().interrupt(); // The client is closed; nobody waits for an answer.
+      Thread.currentThread().interrupt(); // The client was closed.
     }
   }
 
@@ -101,7 +100,7 @@ final class Scripted implements SentinelClient {
     return answer.equals("none") ? Optional.empty() : Optional.of(value(answer));
   }
 
-  /** Whether the library takes this to be the primary's port, without asking anybody. */
+  /** Whether the library's cached master address has this port. */
   boolean believesIn(int primary) throws IOException {
     order("believed");
     return value(answer()).equals(Integer.toString(primary));
@@ -131,7 +130,7 @@ final class Scripted implements SentinelClient {
     try {
       String answer = answers.poll(ANSWER_SECONDS, TimeUnit.SECONDS);
       if (answer == null) {
-        throw new IllegalStateException("the library did not return within the time");
+        throw new IllegalStateException("the library did not reply in time");
       }
       return answer;
     } catch (InterruptedException e) {

@@ -3,11 +3,11 @@ package io.sentinelha.it.clients;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What a test asks of any library. It reads where it was set up to read. */
+/** The operations that the tests need from every client library. */
 interface SentinelClient extends AutoCloseable {
 
   /**
-   * Writes once, with whatever patience the library has by itself.
+   * Writes once, with only the library's own retries.
    *
    * @throws IOException if the library gave up; its user would try again
    */

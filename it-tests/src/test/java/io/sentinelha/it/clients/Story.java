@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What happens to a client whose group switches. The servers are asked what arrived there, so that
- * no library is trusted about where it wrote or read.
+ * Failover scenarios for one client library. They check on the servers where reads and writes
+ * arrived, instead of trusting the library.
  */
 final class Story {
 
@@ -29,7 +29,7 @@ final class Story {
     this.client = client;
   }
 
-  /** The primary is killed: the client finds the new one, and what it wrote before is there. */
+  /** Kills the master. The client must find the new one, which must have the earlier write. */
   void primaryIsKilled() throws IOException, InterruptedException {
     String before = writeEverywhere();
     ServerProcess former = group.primary();
@@ -46,7 +46,9 @@ final class Story {
     writeAndReadBack();
   }
 
-  /** An operator orders a switch: all servers stay up, so only being told or killed helps. */
+  /**
+   * Runs SENTINEL FAILOVER. All servers stay up, so only an event or a disconnect moves the client.
+   */
   void operatorOrdersASwitch() throws IOException {
     writeEverywhere();
     orderSwitch();
@@ -54,17 +56,17 @@ final class Story {
     group.awaitHealthy(PATIENCE_MILLIS);
   }
 
-  /** What a client thinks, without asking anybody. */
+  /** Checks a client's cached master address. */
   @FunctionalInterface
   interface Belief {
     boolean isPrimary(int port) throws IOException;
   }
 
-  /** An ordered switch that the client must hear of without being used. */
+  /** Runs SENTINEL FAILOVER. An idle client must learn of it from the published event. */
   void unusedClientIsToldOfASwitch(Belief belief) throws IOException {
     int primary = orderSwitch();
     Await.until(
-        "the client is told that the primary is now " + primary,
+        "the client learns that the master is now " + primary,
         PATIENCE_MILLIS,
         () -> belief.isPrimary(primary));
     group.awaitHealthy(PATIENCE_MILLIS);
@@ -79,11 +81,11 @@ final class Story {
     return group.awaitSwitch(PATIENCE_MILLIS);
   }
 
-  /** All reads go to replicas, sooner or later: a library may take its time to notice them. */
+  /** Waits until the replicas serve all reads; a library may take a while to discover them. */
   void readsComeFromReplicas() {
     String key = writeAndReadBack();
     Await.until(
-        "the replicas, and they alone, serve the reads",
+        "only the replicas serve the reads",
         PATIENCE_MILLIS,
         () -> {
           for (ServerProcess server : group.servers()) {
@@ -112,7 +114,7 @@ final class Story {
     return Integer.parseInt(get.substring(get.indexOf('=') + 1, get.indexOf(',')));
   }
 
-  /** A key that is its own value. */
+  /** Writes a new key whose value is its name, reads it back, and returns it. */
   private String writeAndReadBack() {
     String key = nextKey();
     Await.until(
@@ -129,7 +131,7 @@ final class Story {
     return key;
   }
 
-  /** Replication is asynchronous, so only what reached the replicas can be asked for later. */
+  /** Writes a key and waits for all replicas, so that it survives a failover. */
   private String writeEverywhere() {
     String key = writeAndReadBack();
     for (ServerProcess server : group.servers()) {

@@ -7,10 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A program of the system that runs to its end. */
+/** Runs an external program to completion and returns its exit status and output. */
 final class Tool {
 
-  /** How it went; an exit status of 127 stands for a program that is not there. */
+  /** The status is 127 if the program is not installed. */
   record Outcome(int status, String output) {
     boolean isSuccess() {
       return status == 0;

@@ -1,6 +1,7 @@
 /**
- * Client libraries, unmodified and set up as their manuals say, find the primary through our
- * supervisors and follow it. Libraries of other languages run as programs of their own.
+ * Tests that unmodified client libraries, configured as their manuals describe, find the master
+ * through the supervisors and follow failovers. Python and Node.js libraries run in child
+ * processes.
  */
 @NullMarked
 package io.sentinelha.it.clients;

@@ -12,10 +12,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Membership, replicated settings and failover in a cluster of supervisor processes. */
 final class ClusterTest {
 
   @Test
-  void st1OneCommandMakesAGroupThatFailsOver(@TempDir Path folder)
+  void oneMonitorCommandConfiguresAClusterThatFailsOver(@TempDir Path folder)
       throws IOException, InterruptedException {
     try (Seeds seeds = new Seeds(folder, 3)) {
       seeds.awaitTogether();
@@ -29,14 +30,14 @@ final class ClusterTest {
       seeds.master.kill();
       seeds.awaitReplicaPromoted();
 
-      whoLostItsDiskTakesItsPlaceAgain(seeds, folder);
-      nobodyComesBackUnderAnotherName(seeds, folder);
+      memberThatLostItsDiskRejoins(seeds, folder);
+      memberCannotRestartUnderAnotherName(seeds, folder);
     }
   }
 
-  /** By the standard a member would have to be down for a day. */
+  /** With the default setting, a member would have to be down for a day. */
   @Test
-  void c12WhereRemovalIsTurnedOnByACommandItCountsAtOnce(@TempDir Path folder)
+  void autocleanEnabledByACommandTakesEffectAtOnce(@TempDir Path folder)
       throws IOException, InterruptedException {
     try (Seeds seeds = new Seeds(folder, 3)) {
       seeds.awaitTogether();
@@ -55,7 +56,7 @@ final class ClusterTest {
       }
       for (ServerProcess supervisor : seeds.supervisors.subList(0, 2)) {
         Await.until(
-            "the dead one is removed",
+            "the dead member is removed",
             Seeds.PATIENCE_MILLIS,
             () -> "2".equals(Seeds.status(supervisor).get("members")));
       }
@@ -63,12 +64,15 @@ final class ClusterTest {
   }
 
   @Test
-  void membersThatArePausedVoteForAnOrderOnly(@TempDir Path folder) throws IOException {
+  void pausedMembersStillVoteForASwitchover(@TempDir Path folder) throws IOException {
     try (Seeds seeds = new Seeds(folder, 3)) {
       seeds.awaitTogether();
       seeds.watch();
       for (ServerProcess supervisor : seeds.supervisors) {
-        Await.until("all are known", Seeds.PATIENCE_MILLIS, () -> isReady(supervisor));
+        Await.until(
+            "the replica and the peers are known",
+            Seeds.PATIENCE_MILLIS,
+            () -> isReady(supervisor));
       }
       ServerProcess first = seeds.supervisors.get(0);
       assertThat(Seeds.answer(first, "SENTINEL", "SET", "m", "quorum", "1", "colour", "blue"))
@@ -77,7 +81,7 @@ final class ClusterTest {
           .as("a refused SET changes nothing")
           .containsEntry("quorum", "2");
       Await.until(
-          "all are paused",
+          "all supervisors are paused",
           Seeds.PATIENCE_MILLIS,
           () ->
               Seeds.answer(seeds.supervisors.get(0), "SENTINEL", "PAUSE", "m")
@@ -104,8 +108,8 @@ final class ClusterTest {
         && "1000".equals(m.get("down-after-milliseconds"));
   }
 
-  /** M23: without a command, and it watches what the others do. */
-  private static void whoLostItsDiskTakesItsPlaceAgain(Seeds seeds, Path folder)
+  /** A supervisor that lost its files rejoins automatically and monitors the cluster's masters. */
+  private static void memberThatLostItsDiskRejoins(Seeds seeds, Path folder)
       throws IOException, InterruptedException {
     ServerProcess lost = seeds.supervisors.get(2);
     String before = Seeds.status(lost).get("id");
@@ -124,8 +128,8 @@ final class ClusterTest {
     assertThat(Seeds.status(again).get("id")).isNotEqualTo(before);
   }
 
-  /** M21. */
-  private static void nobodyComesBackUnderAnotherName(Seeds seeds, Path folder)
+  /** A member refuses to start under a different node name. */
+  private static void memberCannotRestartUnderAnotherName(Seeds seeds, Path folder)
       throws IOException, InterruptedException {
     ServerProcess renamed = seeds.supervisors.get(0);
     renamed.kill();

@@ -12,18 +12,21 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two members of a list, and a redis-sentinel that watches the same master. */
+/** Two cluster members and a redis-sentinel monitor the same master. */
 final class MixedListTest {
 
   @Test
-  void p2ItsVoteIsCountedAndNeeded(@TempDir Path folder) throws IOException, InterruptedException {
+  void theVoteOfRedisSentinelCompletesTheMajority(@TempDir Path folder)
+      throws IOException, InterruptedException {
     try (Seeds seeds = new Seeds(folder, 2)) {
       seeds.awaitTogether();
       seeds.watch();
       try (ServerProcess plain = redisSentinel(folder, seeds.master.port)) {
         for (ServerProcess supervisor : seeds.supervisors) {
           Await.until(
-              "three vote", Seeds.PATIENCE_MILLIS, () -> quorum(supervisor).startsWith("OK 3"));
+              "three voters are usable",
+              Seeds.PATIENCE_MILLIS,
+              () -> quorum(supervisor).startsWith("OK 3"));
         }
         seeds.supervisors.remove(1).kill();
         seeds.master.kill();
@@ -35,9 +38,11 @@ final class MixedListTest {
       }
       ServerProcess last = seeds.supervisors.get(0);
       Await.until(
-          "one of three is none", Seeds.PATIENCE_MILLIS, () -> quorum(last).startsWith("NOQUORUM"));
+          "the last supervisor reports NOQUORUM",
+          Seeds.PATIENCE_MILLIS,
+          () -> quorum(last).startsWith("NOQUORUM"));
       Await.until(
-          "the other member is missed",
+          "the cluster has lost its quorum",
           Seeds.PATIENCE_MILLIS,
           () -> "lost".equals(Seeds.status(last).get("quorum")));
       assertThat(Seeds.answer(last, "SENTINEL", "CLUSTER", "LEAVE")).startsWith("NOQUORUM");

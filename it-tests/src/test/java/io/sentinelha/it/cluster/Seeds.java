@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Supervisors that look for each other in a list, a master and its replica. */
+/** Starts a master, a replica, and supervisors that form a cluster from a static seed list. */
 final class Seeds implements AutoCloseable {
 
   static final int PATIENCE_MILLIS = 60_000;
@@ -46,7 +46,7 @@ final class Seeds implements AutoCloseable {
     return "sup" + (index + 1) + "@127.0.0.1:" + bus.get(index);
   }
 
-  /** Another process in a folder of its own, under any name. */
+  /** Starts a supervisor in its own directory, under the given node name. */
   ServerProcess start(int index, int port, String name) throws IOException {
     Path own = Files.createDirectories(folder.resolve("s" + index));
     String seeds = bus.stream().map(b -> name(bus.indexOf(b))).collect(Collectors.joining(","));
@@ -84,7 +84,7 @@ final class Seeds implements AutoCloseable {
     return RespClient.text(ask(whom, words));
   }
 
-  /** One order is enough for all. */
+  /** Monitors the master. The cluster replicates each command to all members. */
   void watch() throws IOException {
     String port = Integer.toString(master.port);
     assertThat(answer(supervisors.get(1), "SENTINEL", "MONITOR", "m", "127.0.0.1", port, "2"))
@@ -103,10 +103,10 @@ final class Seeds implements AutoCloseable {
     }
   }
 
-  /** Waits until each of these hears all members, and all have the same list. */
+  /** Waits until every supervisor has all members and a quorum. */
   void awaitTogether() {
     Await.until(
-        "all are members",
+        "all supervisors are members",
         PATIENCE_MILLIS,
         () -> {
           for (ServerProcess supervisor : supervisors) {

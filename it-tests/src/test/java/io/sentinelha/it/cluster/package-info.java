@@ -1,4 +1,4 @@
-/** Supervisors that are members of a cluster, as processes. */
+/** Tests of cluster membership with supervisor processes. */
 @NullMarked
 package io.sentinelha.it.cluster;
 

@@ -15,11 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same commands are served, in the same categories, but for a few more. */
+/** The supervisor has the commands and ACL categories of redis-sentinel, plus a few of its own. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CommandListTest {
 
-  /** Ours alone, and why: see {@link Deviation}. */
+  /** Commands that only Sentinel HA has; {@link Deviation} gives the reasons. */
   private static final Set<String> MORE =
       Set.of(
           "quit",
@@ -70,7 +70,7 @@ final class CommandListTest {
         "ACL CAT pubsub",
         "ACL CAT connection"
       })
-  void listsHoldTheSame(String request) throws IOException {
+  void commandListsMatch(String request) throws IOException {
     Set<String> theirs = list(twins.real, request);
     Set<String> ours = list(twins.ours, request);
 

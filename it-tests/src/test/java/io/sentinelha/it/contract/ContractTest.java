@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The same conversations with a redis-sentinel and with the built program give the same bytes,
- * apart from what {@link Masking} takes out and what {@link Deviation} lists with reasons.
+ * Sentinel HA and redis-sentinel reply to the same requests with the same bytes, except for what
+ * {@link Masking} removes and {@link Deviation} lists.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class ContractTest {
@@ -52,7 +52,7 @@ final class ContractTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void questionsOfPeersAreAnsweredTheSame(int protocol) throws IOException {
+  void peerQueriesAreAnsweredTheSame(int protocol) throws IOException {
     assertSame(protocol, Requests.QUESTIONS);
   }
 

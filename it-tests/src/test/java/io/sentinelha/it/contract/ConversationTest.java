@@ -17,26 +17,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What is said about connections, users, channels and the table of commands: a redis-sentinel and
- * the built program, neither of which watches anything, answer with the same bytes.
+ * Compares the replies of Sentinel HA and redis-sentinel to connection, ACL, Pub/Sub and COMMAND
+ * requests, byte by byte. Neither monitors a master.
  */
 final class ConversationTest {
 
   private static final int PATIENCE_MILLIS = 30_000;
 
-  /** Where we mean to answer otherwise, and how our answer begins. */
+  /** Requests that Sentinel HA deliberately answers differently, and the start of its reply. */
   private static final Map<String, String> DIFFERENT =
       Map.of(
           // Harmless to serve; old clients and health checks send it.
           "quit",
           "+OK|<end>",
-          // Redis 7.2's way for libraries to say who they are, and all of them do.
+          // Added in Redis 7.2; client libraries send it when they connect.
           "client setinfo lib-name x",
           "+OK|",
-          // Redis 7.0 says OK, runs over, and does not pause.
+          // Redis 7.0 replies OK, overflows, and does not pause.
           "client pause 9223372036854775807",
           "-ERR timeout is out of range|",
-          // Our own words, made from our own table.
+          // Help texts are generated from Sentinel HA's own command table.
           "client help",
           "*35|+CLIENT <subcommand> [<arg> [value] [opt] ...]. Subcommands are:|+ID|",
           "command help",
@@ -78,7 +78,7 @@ final class ConversationTest {
       }
     }
 
-    /** Says the same to both, on one connection each. */
+    /** Sends the same requests to both, on one connection each, and compares the replies. */
     void assertSame(String opening, List<String> steps) throws IOException {
       try (Wire their = real.open();
           Wire our = ours.open()) {
@@ -130,7 +130,7 @@ final class ConversationTest {
   }
 
   @Test
-  void whoHasNotLoggedInHearsTheSame(@TempDir Path folder) throws IOException {
+  void unauthenticatedClientsGetTheSameReplies(@TempDir Path folder) throws IOException {
     try (Sides sides = Sides.start(folder, "requirepass secret")) {
       sides.assertSame("", Conversations.BEFORE_AUTH);
       for (String bytes : List.of("*11", "*1\r\n$16385", "post", "*abc", "nosuch\r\nhost: a")) {
@@ -141,7 +141,7 @@ final class ConversationTest {
   }
 
   @Test
-  void streamsAreReadTheSame(@TempDir Path folder) throws IOException {
+  void rawInputIsParsedTheSame(@TempDir Path folder) throws IOException {
     try (Sides sides = Sides.start(folder)) {
       for (String bytes : Conversations.STREAMS) {
         sides.assertSameAlone(bytes);
@@ -156,7 +156,7 @@ final class ConversationTest {
   }
 
   @Test
-  void whatIsAnsweredOtherwiseIsStillDifferent(@TempDir Path folder) throws IOException {
+  void everyListedDifferenceStillExists(@TempDir Path folder) throws IOException {
     try (Sides sides = Sides.start(folder)) {
       for (Map.Entry<String, String> each : DIFFERENT.entrySet()) {
         String our = Sides.alone(sides.ours(), each.getKey());

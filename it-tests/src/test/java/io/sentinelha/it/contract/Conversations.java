@@ -2,7 +2,7 @@ package io.sentinelha.it.contract;
 
 import java.util.List;
 
-/** What {@link ConversationTest} says to both sides: each list is said in one connection. */
+/** The requests of {@link ConversationTest}. Each list is sent on one connection. */
 final class Conversations {
 
   private Conversations() {}
@@ -272,11 +272,11 @@ final class Conversations {
           "acl getuser nosuch",
           "acl getuser");
 
-  /** Users who may do less than everything. */
+  /** Users with restricted permissions. */
   static final List<String> USERS =
       List.of(
           "acl setuser alice on >secret ~* &* +@all -shutdown",
-          "acl setuser bob on nopass &news* +subscribe", // Redis shows several by chance.
+          "acl setuser bob on nopass &news* +subscribe", // Redis lists several in random order.
           "acl list",
           "acl getuser bob",
           "acl setuser bob +ping +sentinel|masters",
@@ -296,7 +296,7 @@ final class Conversations {
           "acl deluser alice bob nobody",
           "acl users");
 
-  /** Of somebody who has logged in. */
+  /** Password changes by an authenticated client. */
   static final List<String> PASSWORDS =
       List.of(
           "acl setuser default >second",
@@ -433,7 +433,7 @@ final class Conversations {
           "*1\r\n$4\r\nPING\r\n*1\r\nPING",
           "ping \"\\xff\\x00\"");
 
-  /** Without an end of line, each on its own. */
+  /** Oversized lines without a terminator, each sent on its own connection. */
   static final List<String> LONG_LINES =
       List.of("*" + "1".repeat(65_537), "*1\r\n$" + "1".repeat(65_537), "A".repeat(65_538));
 }

@@ -3,12 +3,12 @@ package io.sentinelha.it.contract;
 import java.util.List;
 
 /**
- * A request that we answer otherwise on purpose.
+ * A request that Sentinel HA deliberately answers differently from redis-sentinel.
  *
  * @param request one or more inline requests, in RESP2
- * @param answer how our answer to them begins, masked
- * @param reason why
- * @param undo what sets both sides back to where they were
+ * @param answer the start of Sentinel HA's reply, masked
+ * @param reason why the reply differs
+ * @param undo requests that restore the previous state on both sides
  */
 record Deviation(String request, String answer, String reason, List<String> undo) {
 
@@ -20,16 +20,16 @@ record Deviation(String request, String answer, String reason, List<String> undo
       "under such a name redis-sentinel is not found by its peers, or does not start again";
   private static final String CONTROL =
       "Redis refuses control characters since 8.6; before, they break its file";
-  private static final String OWN = "an option of our own";
-  private static final String OWN_COMMAND = "a command of our own";
-  private static final String VALKEY = "Valkey's words, served too";
-  private static final String WORDS = "our own words, for people";
+  private static final String OWN = "an option that only Sentinel HA has";
+  private static final String OWN_COMMAND = "a command that only Sentinel HA has";
+  private static final String VALKEY = "a Valkey alias";
+  private static final String WORDS = "Sentinel HA has its own help texts";
 
   static Deviation of(String request, String answer, String reason, String... undo) {
     return new Deviation(request, answer, reason, List.of(undo));
   }
 
-  /** All of them; those of hellos and votes stand with their tests. */
+  /** Deviations in hello messages and votes are listed in their own tests. */
   static final List<Deviation> ALL =
       List.of(
           of(
@@ -54,7 +54,7 @@ record Deviation(String request, String answer, String reason, List<String> undo
           of(
               "sentinel config set announce-ip 256.1.1.1",
               "-ERR Invalid value '256.1.1.1' to SENTINEL CONFIG SET 'announce-ip'|",
-              "nobody could reach it",
+              "the address is invalid",
               "sentinel config set announce-ip 127.0.0.1"),
           of(
               "sentinel monitor m2 127.0.0.1 0 99999999999",
@@ -108,7 +108,7 @@ record Deviation(String request, String answer, String reason, List<String> undo
           of(
               "sentinel monitor m2 127.1 0 1",
               "-ERR Invalid IP address or hostname specified|",
-              "an address is written in full",
+              "abbreviated IPv4 addresses are refused",
               "sentinel remove m2"),
           of("sentinel set mymaster primary-reboot-down-after-period 0", "+OK|", VALKEY),
           of("sentinel primaries", "*1|*40|$4|name|$8|mymaster|", VALKEY),
@@ -127,5 +127,5 @@ record Deviation(String request, String answer, String reason, List<String> undo
           of("sentinel explain mymaster", "$-1|", OWN_COMMAND),
           of("command docs sentinel|masters", "*2|$16|sentinel|masters|*8|$7|summary|", WORDS),
           of("quit", "+OK|<end>", "health checks and old clients end with it"),
-          of("command count", ":16|", "QUIT is one more"));
+          of("command count", ":16|", "the count includes QUIT"));
 }

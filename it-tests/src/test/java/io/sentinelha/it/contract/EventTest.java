@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Subscribers hear the same bytes, in the same order, as those of a redis-sentinel. */
+/** Subscribers receive the same events, in the same order, as from redis-sentinel. */
 final class EventTest {
 
   private static final List<String> ORDERS =
@@ -38,7 +38,7 @@ final class EventTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3})
-  void ordersAreAnnouncedTheSame(int protocol, @TempDir Path folder) throws IOException {
+  void commandsPublishTheSameEvents(int protocol, @TempDir Path folder) throws IOException {
     try (Twins twins = Twins.start(folder)) {
       String expected = announcements(twins.real, protocol);
       assertThat(announcements(twins.ours, protocol)).isEqualTo(expected);
@@ -60,13 +60,13 @@ final class EventTest {
     }
   }
 
-  /** The old primary follows the new one at once with us, after ten seconds with redis-sentinel. */
+  /** Sentinel HA converts the old master at once; redis-sentinel does so after ten seconds. */
   private static final String AT_ONCE =
       "+convert-to-slave slave 127.0.0.1:<port 1> 127.0.0.1 <port 1> @ mymaster 127.0.0.1 <port 2>";
 
-  /** From the order to the end, apart from what depends on when a node is looked at. */
+  /** Compares all events of a manual failover, except those that depend on polling times. */
   @Test
-  void aFailoverIsToldTheSameWay(@TempDir Path folder) throws IOException {
+  void aFailoverPublishesTheSameEvents(@TempDir Path folder) throws IOException {
     try (Pair pair = Pair.start(folder)) {
       List<String> expected = failover(pair.real);
       List<String> told = failover(pair.ours);

@@ -8,27 +8,26 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a supervisor publishes, as a subscriber to everything hears it, cut into pieces between
- * steps. A change of a setting marks the end of a piece: it is published behind whatever the step
- * caused.
+ * Collects all events of a supervisor and splits them by test step. To mark the end of a step it
+ * changes a setting, whose {@code +set} event follows the events of the step.
  */
 final class Events implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
   private static final int FIRST_MARK = 60_001;
 
-  /** Events that come at moments of their own, and why they are left out. */
+  /** Events that are excluded from the comparison. */
   private static final List<Pattern> NOISE =
       List.of(
-          // Peers that a test made up go down when their time has come.
+          // The fake peers of a test are marked as down at an unpredictable time.
           Pattern.compile("[+-]sdown sentinel .*"),
-          // Told by the node's next INFO, which each side asks for at its own moment.
+          // Depends on when each side next sends INFO.
           Pattern.compile("[+-]role-change .*"),
-          // Where a test makes every pause too long, as often as each side looks at the clock.
+          // When a test forces TILT mode, the count depends on each side's timer.
           Pattern.compile("[+-]tilt .*"),
-          // Said by ours alone: what a switch cost.
+          // Only Sentinel HA reports the data lost in a failover.
           Pattern.compile("[+]loss .*"),
-          // The same, of whoever seems to have copied a configuration.
+          // Only Sentinel HA reports a duplicate supervisor ID.
           Pattern.compile("[+]sentinel-same-id .*"));
 
   private final Side side;
@@ -44,11 +43,11 @@ final class Events implements AutoCloseable {
     subscriber.receive(PATIENCE_MILLIS);
   }
 
-  /** What was published since the last call, without noise, masked. */
+  /** The masked events since the last call. */
   List<String> take() throws IOException {
     List<String> heard = new ArrayList<>();
-    // What the step caused may wait for the disk. A setting that is confirmed waited as well, so
-    // all of that was published before the second mark.
+    // The step's events may wait for a disk write. The reply to the first mark waits for it too, so
+    // they are all published before the second mark.
     setMark();
     setMark();
     String end = "failover-timeout " + mark;
@@ -69,7 +68,7 @@ final class Events implements AutoCloseable {
     }
   }
 
-  /** Waits for an event, and tells what was published up to it, without noise, masked. */
+  /** Waits for an event, and returns the masked events up to and including it. */
   List<String> await(String beginning) throws IOException {
     List<String> heard = new ArrayList<>();
     String event;

@@ -12,29 +12,27 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hellos are believed, followed and ignored as by a redis-sentinel. */
+/** Hello messages are accepted and ignored as by redis-sentinel. */
 final class HelloTest {
 
   private static final String HELLO = "publish __sentinel__:hello ";
   private static final String WHERE = "sentinel get-master-addr-by-name mymaster";
   private static final String EPOCH = "sentinel is-master-down-by-addr 127.0.0.1 {P} 0 nobody";
 
-  /**
-   * What redis-sentinel reads as something and we do not read at all. A sender that cannot write a
-   * number or has no sound id is no supervisor.
-   */
+  /** Malformed hello messages that redis-sentinel accepts and Sentinel HA ignores. */
   private static final Map<String, String> MALFORMED =
       Map.of(
-          "127.0.0.1,x,id-1,0,mymaster,127.0.0.1,{P},0", "a port that is no number",
+          "127.0.0.1,x,id-1,0,mymaster,127.0.0.1,{P},0", "a port that is not a number",
           "127.0.0.1,5003x,id-3,0,mymaster,127.0.0.1,{P},0", "something behind the port",
-          "127.0.0.1,5004,id-4,x,mymaster,127.0.0.1,{P},0", "an epoch that is no number",
-          "127.0.0.1,5005,id-5,0,mymaster,127.0.0.1,{P},x", "a version that is no number",
-          "127.0.0.1,5006,id-6,0,mymaster,nohost,{P},0", "a primary that is no address",
-          "127.0.0.1,5007,id-7,0,mymaster,127.0.0.1,x,0", "a primary's port that is no number",
-          "127.0.0.1,5008,id-8,0,mymaster,127.0.0.1,99999,0", "a primary's port that cannot be",
+          "127.0.0.1,5004,id-4,x,mymaster,127.0.0.1,{P},0", "an epoch that is not a number",
+          "127.0.0.1,5005,id-5,0,mymaster,127.0.0.1,{P},x", "a version that is not a number",
+          "127.0.0.1,5006,id-6,0,mymaster,nohost,{P},0", "an invalid master address",
+          "127.0.0.1,5007,id-7,0,mymaster,127.0.0.1,x,0", "a master's port that is not a number",
+          "127.0.0.1,5008,id-8,0,mymaster,127.0.0.1,99999,0", "a master port out of range",
           "127.0.0.1,5010,,0,mymaster,127.0.0.1,{P},0", "no id: it could not be saved",
-          "\"127.0.0.1,5011,x y,0,mymaster,127.0.0.1,{P},0\"", "an id with a blank: neither",
-          "127.0.0.1,5009,{ME},0,mymaster,127.0.0.1,{P},0", "our own id: we are no peer of ours");
+          "\"127.0.0.1,5011,x y,0,mymaster,127.0.0.1,{P},0\"",
+              "an id with a space: it could not be saved",
+          "127.0.0.1,5009,{ME},0,mymaster,127.0.0.1,{P},0", "the receiver's own id");
 
   private static final List<String> POISON =
       List.of(
@@ -58,7 +56,7 @@ final class HelloTest {
   }
 
   @Test
-  void peersAreMetMovedAndReplaced() throws IOException {
+  void peersAreDiscoveredMovedAndReplaced() throws IOException {
     for (String hello :
         List.of(
             "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0",
@@ -83,7 +81,7 @@ final class HelloTest {
   }
 
   @Test
-  void aMissingMajorityIsToldTheSameWay() throws IOException {
+  void aMissingMajorityIsReportedTheSameWay() throws IOException {
     pair.assertSame(HELLO + "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0");
     pair.assertSame(HELLO + "127.0.0.1,5002,{B},0,mymaster,127.0.0.1,{P},0");
     pair.assertSame("sentinel ckquorum mymaster");
@@ -99,7 +97,7 @@ final class HelloTest {
   }
 
   @Test
-  void onlyGreaterEpochsAreTakenOver() throws IOException {
+  void onlyGreaterEpochsAreAdopted() throws IOException {
     for (String epoch : List.of("2", "2", "1", "03", "+5", "4", "4294967295")) {
       pair.assertSame(HELLO + "127.0.0.1,5001,{A}," + epoch + ",mymaster,127.0.0.1,{P},0");
     }
@@ -107,7 +105,7 @@ final class HelloTest {
   }
 
   @Test
-  void onlyAGreaterVersionMovesThePrimary() throws IOException {
+  void onlyAGreaterConfigEpochChangesTheMaster() throws IOException {
     for (String hello :
         List.of(
             "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{R},0",
@@ -125,8 +123,8 @@ final class HelloTest {
   @Test
   void dataNodesCarryHellos() throws IOException {
     assertCarried("127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0", "+sentinel sentinel");
-    // One's own id anywhere in a message, and names that nobody watches, say nothing. If they did,
-    // it would show before what the next message causes.
+    // Messages with the receiver's own ID or an unknown master are ignored. Otherwise their events
+    // would appear before those of the next message.
     for (Solo solo : List.of(pair.real, pair.ours)) {
       solo.publishAtPrimary("127.0.0.1,5002,{ME},5,mymaster,127.0.0.1,{P},0");
       solo.publishAtPrimary("127.0.0.1,5002,{B},5,nosuch,127.0.0.1,{P},0");
@@ -145,25 +143,25 @@ final class HelloTest {
   }
 
   @Test
-  void malformedHellosAreNotRead() throws IOException {
+  void malformedHellosAreIgnored() throws IOException {
     for (Map.Entry<String, String> hello : MALFORMED.entrySet()) {
       pair.assertDiffers(HELLO + hello.getKey(), new Outcome(":1|", List.of()));
     }
   }
 
   @Test
-  void hellosWithEpochsThatCannotBeAreNotRead() throws IOException {
+  void hellosWithOutOfRangeEpochsAreIgnored() throws IOException {
     for (String hello : POISON) {
       assertThat(pair.ours.take(HELLO + hello).events()).as(hello).isEmpty();
     }
     assertThat(pair.ours.take("sentinel sentinels mymaster").reply()).isEqualTo("*0|");
     assertThat(pair.ours.take(EPOCH).reply()).isEqualTo("*3|:0|$1|*|:0|");
-    // With the first of them, a redis-sentinel is at the end of its counting.
+    // The first of them exhausts redis-sentinel's epoch counter.
     assertThat(pair.real.take(HELLO + POISON.get(0)).events())
         .contains("+new-epoch 18446744073709551615");
   }
 
-  /** Where nobody can be is no primary; redis-sentinel moves there, and the group has none. */
+  /** redis-sentinel accepts port 0, which leaves the group without a master. */
   @Test
   void aPrimaryIsNotMovedToPortZero() throws IOException {
     String known = "127.0.0.1,5001,{A},0,mymaster,127.0.0.1,{P},0";

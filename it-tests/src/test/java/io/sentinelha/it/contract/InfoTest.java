@@ -20,18 +20,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * INFO has the sections of a redis-sentinel in its order, and in them fields of the same names and
- * form. That of section Sentinel is compared byte by byte elsewhere; of the others this says which
- * fields are ours alone, and which we do not have.
+ * INFO has the sections and fields of redis-sentinel, in the same order, apart from the fields
+ * listed here. {@link ContractTest} compares the Sentinel section byte by byte.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class InfoTest {
 
-  /** About this software and what it runs on. */
+  /** Fields that only Sentinel HA has. */
   private static final Set<String> OURS_ALONE =
       Set.of("sentinelha_version", "sentinelha_votes", "java_version");
 
-  /** Beginnings of names of fields that we do not have, with the reason. */
+  /** Prefixes of the fields that only redis-sentinel has, by reason. */
   private static final Map<String, List<String>> THEIRS_ALONE =
       Map.of(
           "how Redis was built, and what its event loop is made of",
@@ -137,9 +136,11 @@ final class InfoTest {
     for (List<String> beginnings : THEIRS_ALONE.values()) {
       for (String beginning : beginnings) {
         assertThat(theirs.removeIf(name -> name.startsWith(beginning)))
-            .as("%s is no field of theirs", beginning)
+            .as("redis-sentinel has a field that starts with %s", beginning)
             .isTrue();
-        assertThat(ours).as("%s is one of ours now", beginning).noneMatch(startsWith(beginning));
+        assertThat(ours)
+            .as("Sentinel HA has no field that starts with %s", beginning)
+            .noneMatch(startsWith(beginning));
       }
     }
     assertThat(ours).isEqualTo(theirs);

@@ -10,9 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The one place that says what cannot be the same in two answers, and takes it out. What belongs to
- * one side alone, as its own port and id, is replaced by a word for it, so that a wrong one still
- * shows.
+ * Removes from a reply what must differ between two processes, such as times and counters. A
+ * process's own port and ID become placeholders, so that a wrong value still fails the comparison.
  */
 final class Masking {
 
@@ -61,7 +60,7 @@ final class Masking {
           Rule.of("the length with it", "[$=]\\d+\\|((?:txt:)?# Sentinel\\|)", "$1"),
           Rule.of("the length of a line of CLIENT LIST", "[$=]\\d+\\|((?:txt:)?id=<n>)", "$1"));
 
-  /** An INFO text inside INFO-CACHE: one side asked the node at another moment than the other. */
+  /** An INFO reply inside INFO-CACHE; the two sides fetched it at different times. */
   private static final Pattern CACHED =
       Pattern.compile(
           "\\*2\\|:\\d+\\|\\$\\d+\\|(# Server\\|(?:[a-z_0-9A-Z]+:[^|]*\\||# \\w+\\||\\|)+)");
@@ -71,13 +70,13 @@ final class Masking {
 
   private final Map<String, String> words = new LinkedHashMap<>();
 
-  /** What is called {@code text} by this side alone is {@code word} for the comparison. */
+  /** Replaces {@code text} with the placeholder {@code word} in this side's replies. */
   Masking with(String text, String word) {
     words.put(text, "<" + word + ">");
     return this;
   }
 
-  /** An answer, fit to be compared; ends of lines are bars. */
+  /** Masks a reply and replaces each CRLF with {@code |}. */
   String apply(String answer) {
     String text = answer.replace("\r\n", "|");
     for (Map.Entry<String, String> word : words.entrySet()) {
@@ -98,7 +97,7 @@ final class Masking {
                     "*2|:<age>|$<length>|" + cached.group(1).replaceAll(":[^|]*\\|", "|")));
   }
 
-  /** In INFO, primaries are numbered in the order of a hash table with a random seed. */
+  /** In INFO, masters are numbered in the order of a randomly seeded hash table. */
   private static String sortWatched(String text) {
     List<String> lines =
         WATCHED.matcher(text).results().map(line -> line.group(1)).sorted().toList();
@@ -108,7 +107,7 @@ final class Masking {
         .replaceAll(line -> Matcher.quoteReplacement("master<n>:" + sorted.next() + "|"));
   }
 
-  /** Primaries, replicas and supervisors stand in such an order, too. */
+  /** Lists of masters, replicas and supervisors are also in random order. */
   private static String sortInstances(String text) {
     List<String> parts = new ArrayList<>(List.of(INSTANCE.split(text, -1)));
     if (parts.size() > 2) {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A redis-sentinel and a supervisor of ours, each alone in a group of the same shape. */
+/** A redis-sentinel and a Sentinel HA supervisor, each monitoring its own, identical group. */
 final class Pair implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
@@ -30,13 +30,13 @@ final class Pair implements AutoCloseable {
     }
   }
 
-  /** A step has the same reply and the same events. */
+  /** Asserts that a request gets the same reply and publishes the same events on both sides. */
   void assertSame(String step) throws IOException {
     Solo.Outcome expected = real.take(step);
     assertThat(ours.take(step)).as(step).isEqualTo(expected);
   }
 
-  /** A reply is the same, perhaps after a while: connections are tried again and again. */
+  /** Asserts that the replies become equal; they can differ while links are reconnecting. */
   void assertSoonSame(String step) {
     AtomicReference<String> difference = new AtomicReference<>("");
     try {
@@ -50,11 +50,11 @@ final class Pair implements AutoCloseable {
             return our.equals(their);
           });
     } catch (IllegalStateException e) {
-      throw new AssertionError(step + " differs all the time:\n" + difference, e);
+      throw new AssertionError(step + " never got equal replies:\n" + difference, e);
     }
   }
 
-  /** A step on purpose has another outcome than with redis-sentinel, and this one. */
+  /** Asserts that Sentinel HA has the given outcome and redis-sentinel a different one. */
   void assertDiffers(String step, Solo.Outcome our) throws IOException {
     Solo.Outcome their = real.take(step);
     assertThat(ours.take(step)).as(step).isEqualTo(our).isNotEqualTo(their);

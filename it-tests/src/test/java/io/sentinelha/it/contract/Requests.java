@@ -2,10 +2,10 @@ package io.sentinelha.it.contract;
 
 import java.util.List;
 
-/** Inline requests that both kinds answer with the same bytes, in conversations. */
+/** Sequences of inline requests to which Sentinel HA and redis-sentinel must reply identically. */
 final class Requests {
 
-  /** They change nothing. */
+  /** Read-only requests. */
   static final List<String> INSPECTION =
       List.of(
           "sentinel masters",
@@ -85,7 +85,7 @@ final class Requests {
           "sentinel config set sentinel-user u",
           "sentinel config get sentinel-user",
           "sentinel config set sentinel-user ''",
-          // Not another one: redis-sentinel cannot go back to none before it starts again.
+          // No other address: redis-sentinel cannot unset it without a restart.
           "sentinel config set ANNOUNCE-IP 127.0.0.1",
           "sentinel config get announce-ip",
           "sentinel config set announce-port 1234",
@@ -276,7 +276,7 @@ final class Requests {
           "sentinel set mymaster auth-user ''",
           "sentinel set mymaster auth-pass ''");
 
-  /** What a supervisor does not serve, and what it serves for connections. */
+  /** Data commands, which a supervisor rejects, and connection commands. */
   static final List<String> OTHERS =
       List.of(
           "get a",

@@ -7,12 +7,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One of the two that are compared: a supervisor, and what is to be masked in its words. */
+/** One side of a comparison: a supervisor process and the masking for its replies. */
 record Side(String kind, ServerProcess supervisor, Masking masking) {
 
   static final List<String> REDIS = List.of("redis-server", "{conf}", "--sentinel");
 
-  /** Tests run in the folder of their module. */
+  /** Tests run in their module's directory. */
   static final List<String> OURS =
       List.of(Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString(), "{conf}");
 
@@ -28,7 +28,7 @@ record Side(String kind, ServerProcess supervisor, Masking masking) {
     return new Wire(port());
   }
 
-  /** A busy machine can starve any process for two seconds; that is not compared here. */
+  /** Disables TILT mode, which a two-second stall on a loaded machine would trigger. */
   void forbidTilt() throws IOException {
     try (Wire wire = open()) {
       wire.ask("sentinel debug tilt-trigger 3600000 tilt-period 1");
@@ -50,7 +50,7 @@ record Side(String kind, ServerProcess supervisor, Masking masking) {
     }
   }
 
-  /** A group of these supervisors; nothing goes down in it unless a test lets it. */
+  /** Starts a group with these supervisors and timeouts long enough for a loaded machine. */
   static ProcessGroup group(Path folder, List<List<String>> supervisors) throws IOException {
     return ProcessGroup.start(
         new ProcessGroup.Setup(

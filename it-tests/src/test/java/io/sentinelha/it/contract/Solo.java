@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One supervisor that is alone with a primary and two replicas of its own. Made-up peers can talk
- * to it, and whatever they make it believe stays with it.
+ * A single supervisor with its own master and two replicas. Tests send it messages from fake peers,
+ * which then affect no other supervisor.
  */
 final class Solo implements AutoCloseable {
 
@@ -23,7 +23,7 @@ final class Solo implements AutoCloseable {
 
   private static final int PATIENCE_MILLIS = 30_000;
 
-  /** What a step did: the reply, and what was published. */
+  /** The reply to a request and the events that it caused. */
   record Outcome(String reply, List<String> events) {}
 
   final ProcessGroup group;
@@ -74,7 +74,7 @@ final class Solo implements AutoCloseable {
   }
 
   /**
-   * Asks for something and waits for what it causes.
+   * Sends a request and collects its events.
    *
    * @param step with {@code {P}} for the port of the first primary, {@code {R}} for a replica's and
    *     {@code {ME}} for the supervisor's id
@@ -84,35 +84,35 @@ final class Solo implements AutoCloseable {
     return new Outcome(reply, inOrder(events.take()));
   }
 
-  /** Publishes at the first primary. */
+  /** Publishes a hello message on the initial master. */
   void publishAtPrimary(String message) throws IOException {
     try (Wire data = new Wire(primary)) {
       data.ask("publish __sentinel__:hello " + fill(message));
     }
   }
 
-  /** Waits for an event, and tells all up to what was caused together with it. */
+  /** Waits for an event, and returns it with the events before and directly after it. */
   List<String> takeWith(String awaited) throws IOException {
     List<String> heard = new ArrayList<>(events.await(awaited));
     heard.addAll(events.take());
     return inOrder(heard);
   }
 
-  /** Waits until a request is answered by something that contains this, masked. */
+  /** Waits until the masked reply to a request contains the text. */
   void awaitReply(String step, String text) {
     Await.until(
         step + " gives " + text, PATIENCE_MILLIS, () -> side.ask(wire, step).contains(text));
   }
 
   /**
-   * Waits until a primary that was killed is down for Redis Sentinel and stays so. It counts from
-   * the last reply until it tries to connect again, and from that attempt afterwards, so it may
-   * take back that the primary is down.
+   * Waits until redis-sentinel's {@code s_down} flag for a killed master is stable. It measures
+   * from the last reply until it tries to reconnect, and from that attempt afterwards, so it may
+   * clear the flag once.
    */
   void awaitDownForGood() throws IOException {
     try (RespClient client = new RespClient(side.port(), PATIENCE_MILLIS)) {
       Await.until(
-          side.kind() + " has waited in vain for the reply to a ping",
+          side.kind() + " has a PING unanswered for longer than down-after",
           PATIENCE_MILLIS,
           () -> isDownForGood(RespClient.toMap(client.call("SENTINEL", "MASTER", "mymaster"))));
     }
@@ -128,7 +128,7 @@ final class Solo implements AutoCloseable {
     return events;
   }
 
-  /** A new life for the supervisor, with what its file says. */
+  /** Kills the supervisor and restarts it from its configuration file. */
   void restartSupervisor() throws IOException, InterruptedException {
     wire.close();
     events.close();
@@ -145,12 +145,12 @@ final class Solo implements AutoCloseable {
     side.forbidTilt();
     wire = side.open();
     events = new Events(side);
-    events.take(); // That it begins to watch, if that was not published before.
+    events.take(); // Discards a late +monitor event.
   }
 
   /**
-   * An epoch that came along with other news stands first. We speak of it when it is on disk, the
-   * others at once.
+   * Moves {@code +new-epoch} to the front. Sentinel HA publishes it only after the epoch is on
+   * disk, and so later than redis-sentinel.
    */
   private static List<String> inOrder(List<String> heard) {
     return heard.stream()

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A redis-sentinel and a supervisor of ours in one group: they watch the same primary with the same
- * two replicas, and each other. So the situation of the two is the same.
+ * A redis-sentinel and a Sentinel HA supervisor that monitor the same master and replicas, and are
+ * each other's peer, so their replies can be compared.
  */
 final class Twins implements AutoCloseable {
 
@@ -50,12 +50,12 @@ final class Twins implements AutoCloseable {
     return new Side(kind, me, masking);
   }
 
-  /** Waits until both are connected with everybody, so that their flags are the same. */
+  /** Waits until both are connected to all nodes, so that their flags are equal. */
   void awaitHealthy() {
     group.awaitHealthy(PATIENCE_MILLIS);
   }
 
-  /** Replies to one request on connections of their own: that of redis-sentinel, then ours. */
+  /** The replies to one request on new connections: redis-sentinel's first, then Sentinel HA's. */
   List<String> answers(String step) throws IOException {
     try (Wire their = real.open();
         Wire our = ours.open()) {

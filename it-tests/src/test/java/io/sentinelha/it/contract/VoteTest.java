@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Votes are given and refused, told and kept as by a redis-sentinel. */
+/** Votes are granted, refused, reported and persisted as by redis-sentinel. */
 final class VoteTest {
 
   private static final String ASK = "sentinel is-master-down-by-addr 127.0.0.1 {P} ";
@@ -67,7 +67,7 @@ final class VoteTest {
   }
 
   @Test
-  void aDownPrimaryIsSaidToBeDownExceptInTilt() throws IOException, InterruptedException {
+  void aDownMasterIsReportedAsDownExceptInTilt() throws IOException, InterruptedException {
     for (Solo solo : List.of(pair.real, pair.ours)) {
       solo.take("sentinel set mymaster down-after-milliseconds 500");
       solo.group.primary().kill();
@@ -83,7 +83,7 @@ final class VoteTest {
     pair.assertSoonSame("sentinel ckquorum mymaster");
     pair.assertSoonSame("info sentinel");
     for (Solo solo : List.of(pair.real, pair.ours)) {
-      // Every pause between two looks at the clock is too long now.
+      // With this trigger, every timer tick enters TILT mode.
       solo.take("sentinel debug tilt-trigger 1 tilt-period 3600000");
       solo.events().await("+tilt");
     }
@@ -92,9 +92,9 @@ final class VoteTest {
     }
   }
 
-  /** Such epochs would be the last: nobody can count beyond them. */
+  /** Such an epoch could not be incremented, so no further election would be possible. */
   @Test
-  void epochsThatCannotBeAreNotBelieved() throws IOException {
+  void outOfRangeEpochsAreIgnored() throws IOException {
     pair.assertSame(ASK + "6 {B}");
     Outcome unmoved = new Outcome("*3|:0|$40|" + Solo.ID_B + "|:6|", List.of());
 
@@ -102,7 +102,7 @@ final class VoteTest {
     pair.assertDiffers(ASK + "9223372036854775807 {A}", unmoved);
   }
 
-  /** A text of C ends at a zero byte; ours does not, and nobody's id has one. */
+  /** redis-sentinel truncates the ID at a zero byte. No real ID contains one. */
   @Test
   void aZeroByteInACandidatesIdIsKept() throws IOException {
     pair.assertDiffers(

@@ -9,12 +9,12 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 
-/** A connection on which every byte is seen; a byte is a character here. */
+/** A raw TCP connection for byte-exact comparisons. Each byte is one ISO-8859-1 character. */
 public final class Wire implements AutoCloseable {
 
   /**
-   * Sent behind every step. No server knows it, in any state of the connection, and the reply that
-   * says so tells that those to the step are complete.
+   * An unknown command that is sent after every request. Its error reply, which comes in any state
+   * of the connection, marks the end of the request's replies.
    */
   private static final String MARK = "mark-0123456789";
 
@@ -40,7 +40,7 @@ public final class Wire implements AutoCloseable {
     return this;
   }
 
-  /** Sends an inline request, and takes everything that it is answered. */
+  /** Sends an inline request and returns all replies to it. */
   public String ask(String step) throws IOException {
     String answer = send(step + "\r\n" + MARK + "\r\n").takeUntil(MARK_REPLY);
     return answer.endsWith(MARK_REPLY)
@@ -48,9 +48,7 @@ public final class Wire implements AutoCloseable {
         : answer;
   }
 
-  /**
-   * Takes what comes until these bytes have come; an end of the connection shows as {@code <end>}.
-   */
+  /** Reads up to and including these bytes. If the peer closes first, appends {@code <end>}. */
   public String takeUntil(String end) throws IOException {
     int from = 0;
     while (true) {
@@ -65,7 +63,7 @@ public final class Wire implements AutoCloseable {
     }
   }
 
-  /** Takes what comes until the other end closes. */
+  /** Reads until the peer closes the connection. */
   public String takeAll() throws IOException {
     boolean more = true;
     while (more) {
@@ -80,7 +78,7 @@ public final class Wire implements AutoCloseable {
     return taken;
   }
 
-  /** Whether anything came before the end. */
+  /** Returns false at the end of the stream. */
   private boolean receive() throws IOException {
     try {
       InputStream in = socket.getInputStream();
@@ -90,11 +88,10 @@ public final class Wire implements AutoCloseable {
       }
       return count >= 0;
     } catch (SocketException e) {
-      return false; // Reset: an end as well.
+      return false; // A connection reset also ends the stream.
     }
   }
 
-  /** Says that nothing more will be sent. */
   public void endOutput() throws IOException {
     socket.shutdownOutput();
   }

@@ -1,7 +1,6 @@
 /**
- * The contract on the wire: what the built program answers, compared byte by byte with what a real
- * redis-sentinel 7.0 answers in the same situation. Whatever differs is named here, with the
- * reason.
+ * Wire compatibility tests, which compare the supervisor's replies byte by byte with those of
+ * redis-sentinel 7.0. Every deliberate difference is listed with its reason.
  */
 @NullMarked
 package io.sentinelha.it.contract;

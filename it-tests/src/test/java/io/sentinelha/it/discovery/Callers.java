@@ -17,18 +17,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Nodes of one host that look for others by multicast until the process is ended. Each prints what
- * it is called and whom it has found: {@code s1@198.18.0.1 [s1@198.18.0.1, s2@198.18.0.2]}.
+ * A program that runs multicast discovery for several nodes until it is killed. Each node prints
+ * its name and the nodes that it has found: {@code s1@198.18.0.1 [s1@198.18.0.1, s2@198.18.0.2]}.
  */
 final class Callers {
 
   private Callers() {}
 
   /**
-   * Starts them.
+   * Starts the nodes.
    *
    * @param args five for each node: its name, its group's port, the local address, the TTL, and
-   *     whether it loops
+   *     whether multicast loopback is on
    */
   public static void main(String[] args) throws ExecutionException, InterruptedException {
     List<Future<?>> nodes = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Hosts of their own, on one switch. */
+/** Multicast discovery between network namespaces that share a bridge. */
 final class MulticastTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -51,7 +51,7 @@ final class MulticastTest {
     processes.add(network.start(host, command, folder, name, 0));
   }
 
-  /** What a node has said last. */
+  /** The last line that a node printed. */
   private String last(String node) throws IOException {
     String said = "";
     try (var files = Files.list(folder)) {
@@ -71,9 +71,8 @@ final class MulticastTest {
   }
 
   @Test
-  void mc1And5And6HowFarACallReachesIsSet() throws IOException, InterruptedException {
-    // In pairs: ordinary ones, ones that are not heard on their own host, and ones heard only
-    // there.
+  void ttlAndLoopbackLimitWhichNodesAreFound() throws IOException, InterruptedException {
+    // Three groups: default settings (s), loopback off (q), and TTL 0 (t).
     start(
         network.addHost(),
         "first",
@@ -99,7 +98,7 @@ final class MulticastTest {
   }
 
   @Test
-  void mc4ANodeThatStartsWithoutANetworkIsFoundLater() throws IOException, InterruptedException {
+  void aNodeThatStartsWithoutANetworkIsFoundLater() throws IOException, InterruptedException {
     start(network.addHost(), "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
     Network.Host late = network.addHost();
     network.plug(late, false);
@@ -118,14 +117,14 @@ final class MulticastTest {
   }
 
   @Test
-  void whoGetsAnotherNetworkCardIsFoundAgain() throws IOException, InterruptedException {
+  void aNodeIsFoundAgainAfterItsInterfaceIsReplaced() throws IOException, InterruptedException {
     Network.Host first = network.addHost();
     start(first, "first", "s1@198.18.0.1 4369 198.18.0.1 1 true");
     Network.Host changing = network.addHost();
     start(changing, "second", "s2@198.18.0.2 4369 198.18.0.2 1 true");
     assertFinds("s1@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2");
 
-    network.replaceCard(changing); // And all memberships with it.
+    network.replaceCard(changing); // Drops its multicast memberships.
 
     start(first, "third", "s3@198.18.0.1 4369 198.18.0.1 1 true");
     assertFinds("s3@198.18.0.1", "s1@198.18.0.1", "s2@198.18.0.2", "s3@198.18.0.1");

@@ -1,4 +1,4 @@
-/** Supervisors that look for each other over a network with several hosts. */
+/** Tests of peer discovery on a network of several hosts. */
 @NullMarked
 package io.sentinelha.it.discovery;
 

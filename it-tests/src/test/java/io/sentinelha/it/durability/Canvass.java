@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Candidates that compete for the votes of one supervisor, each on a connection of its own, until
- * the supervisor is gone. Now and then one begins a new epoch, in which the others ask too.
+ * Simulated candidates that request votes from one supervisor concurrently until it dies. At
+ * random, one of them starts a new epoch, in which the others then compete.
  */
 final class Canvass {
 
@@ -24,7 +24,7 @@ final class Canvass {
   private Canvass(Voter voter, Witness witness) {
     this.voter = voter;
     this.witness = witness;
-    // The epoch of the last vote is asked for again: somebody else may try to get it.
+    // Start in the epoch of the last vote, so that another candidate tries to get a second one.
     this.epoch = new AtomicLong(Math.max(1, witness.highestEpoch()));
   }
 
@@ -51,11 +51,12 @@ final class Canvass {
         witness.heard(voter.ask(client, wanted, id));
       }
     } catch (IOException e) {
-      assert !Thread.currentThread().isInterrupted() : "the only end is that of the supervisor";
+      assert !Thread.currentThread().isInterrupted()
+          : "a candidate stops only when the supervisor dies";
     }
   }
 
-  /** Waits until all noticed that the supervisor is gone. */
+  /** Waits until every candidate has lost its connection. */
   void awaitEnd() throws InterruptedException {
     for (Thread thread : threads) {
       thread.join();

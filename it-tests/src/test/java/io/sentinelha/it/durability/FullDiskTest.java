@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of a supervisor has no room left. */
+/** A supervisor with a full disk never reports a vote or a change that it could not save. */
 class FullDiskTest {
 
   private static final String FIRST = Canvass.candidate(1);
@@ -55,14 +55,14 @@ class FullDiskTest {
 
     assertThat(ask(6, FIRST)).isEqualTo(new Vote(Vote.NOBODY, 5));
     assertThat(ask(6, SECOND)).isEqualTo(new Vote(Vote.NOBODY, 5));
-    assertThat(ask(5, SECOND).epoch()).as("the vote of before").isEqualTo(5);
+    assertThat(ask(5, SECOND).epoch()).as("the earlier vote").isEqualTo(5);
 
     assertThat(voter.log()).contains("-state-save-failed", "No space left");
     assertThat(voter.conf()).as("the old file").hasBinaryContent(file);
   }
 
   @Test
-  void orderThatCannotBeSavedIsAnsweredWithAnError() throws Exception {
+  void settingThatCannotBeSavedIsAnsweredWithAnError() throws Exception {
     try (RespClient client = voter.connect()) {
       RespValue reply = client.call("SENTINEL", "SET", Voter.PRIMARY, "quorum", "1");
       assertThat(reply).isInstanceOf(RespValue.ErrorReply.class);
@@ -70,7 +70,7 @@ class FullDiskTest {
   }
 
   @Test
-  void voterRecoversWhenThereIsRoomAgain() throws Exception {
+  void voterRecoversWhenSpaceIsFreed() throws Exception {
     assertThat(ask(6, FIRST).namesSomebody()).isFalse();
 
     disk.free();
@@ -78,7 +78,7 @@ class FullDiskTest {
     Vote given = ask(6, SECOND);
     assertThat(given.epoch()).isEqualTo(6);
     assertThat(voter.savedEpoch()).isEqualTo(6);
-    assertThat(voter.log()).as("the end of the trouble").contains("+state-saved");
+    assertThat(voter.log()).as("the recovery is logged").contains("+state-saved");
 
     voter.kill();
     voter.restart();
@@ -88,7 +88,7 @@ class FullDiskTest {
   }
 
   @Test
-  void roomThatWasKeptIsEnoughForTheVotesOfAFailover() throws Exception {
+  void reservedSpaceIsEnoughForTheVotesOfAFailover() throws Exception {
     disk.free();
     Await.until("it votes again", Voter.START_MILLIS, () -> ask(6, SECOND).namesSomebody());
     disk.fill();

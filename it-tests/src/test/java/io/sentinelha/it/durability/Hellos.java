@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Listens at a primary to what a supervisor tells its peers about the current epoch. */
+/** Subscribes to hello messages on the master and checks that the current epoch never decreases. */
 final class Hellos implements AutoCloseable {
 
   private static final int EPOCH_FIELD = 3;
@@ -42,7 +42,7 @@ final class Hellos implements AutoCloseable {
         next().ifPresent(message -> hear(RespClient.text(message.get(2)).split(",", -1)));
       }
     } catch (IOException e) {
-      stopped = true; // The primary ended, so the test does.
+      stopped = true; // The master ended, so the test does.
     }
   }
 
@@ -50,11 +50,11 @@ final class Hellos implements AutoCloseable {
     try {
       return Optional.of(RespClient.elements(client.receive(TURN_MILLIS)));
     } catch (SocketTimeoutException e) {
-      return Optional.empty(); // Nobody said anything.
+      return Optional.empty(); // No message yet.
     }
   }
 
-  /** Answers overtake hellos, so a hello is only held against earlier hellos. */
+  /** A vote reply can overtake a hello, so a hello is compared only with earlier hellos. */
   private void hear(String[] fields) {
     long epoch = Long.parseLong(fields[EPOCH_FIELD]);
     if (epoch < highest) {
@@ -68,7 +68,7 @@ final class Hellos implements AutoCloseable {
     return count.get();
   }
 
-  /** Waits for a hello that was not heard yet. */
+  /** Waits for the next hello. */
   void awaitAnother() {
     int before = count();
     Await.until("another hello", Voter.START_MILLIS, () -> count() > before);

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A supervisor is killed again and again while candidates ask it for votes. {@code -Dkills=200}
- * makes it many times, {@code -Dkills.seed=N} repeats the draws of an earlier run.
+ * Kills a supervisor repeatedly while candidates request its vote. {@code -Dkills=200} sets the
+ * number of kills, and {@code -Dkills.seed=N} repeats the random choices of an earlier run.
  */
 class KilledVoterTest {
 
   private static final int KILLS = Integer.getInteger("kills", 15);
   private static final long SEED = Long.getLong("kills.seed", System.nanoTime());
 
-  /** One kill in so many comes before the supervisor is ready. */
+  /** On average, one in this many kills happens during startup. */
   private static final int STARTS_PER_EARLY_KILL = 5;
 
   private static final int LONGEST_START_MILLIS = 1_500;
@@ -72,11 +72,11 @@ class KilledVoterTest {
       reporter.publishEntry(
           "%d kills, %d of them at start; %d answers, %d epochs with a vote, %d hellos; seed %d"
               .formatted(KILLS, early, witness.answers(), witness.votes(), hellos.count(), SEED));
-      assertThat(witness.votes()).as("votes heard").isGreaterThanOrEqualTo(KILLS - early);
+      assertThat(witness.votes()).as("votes received").isGreaterThanOrEqualTo(KILLS - early);
     }
   }
 
-  /** A rival wants the votes that others got before the kill. */
+  /** A new candidate requests the votes that others received before the kill. */
   private static void askAgain(Voter voter, Witness witness) throws IOException {
     try (RespClient client = voter.connect()) {
       for (long epoch : witness.latestVotes(VOTES_ASKED_AGAIN).keySet()) {
@@ -86,7 +86,7 @@ class KilledVoterTest {
   }
 
   private static void kill(Voter voter, int millis) throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(millis); // Not a wait for anything: the instant is drawn.
+    TimeUnit.MILLISECONDS.sleep(millis); // Randomizes the moment of the kill.
     voter.kill();
   }
 
@@ -99,7 +99,7 @@ class KilledVoterTest {
             "primary",
             port);
     Await.until(
-        "the primary answers",
+        "the master answers",
         Voter.START_MILLIS,
         () -> {
           try (RespClient client = new RespClient(port, 500)) {

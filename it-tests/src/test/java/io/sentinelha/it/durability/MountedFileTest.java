@@ -13,13 +13,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A configuration that is mounted by itself, as many compose files have it. */
+/** The configuration is a bind-mounted single file, as is common with Docker Compose. */
 final class MountedFileTest {
 
   private static final int PATIENCE_MILLIS = 30_000;
 
   @Test
-  void itIsWrittenInPlaceAndReadAgain(@TempDir Path folder) throws Exception {
+  void theFileIsOverwrittenInPlaceAndReadAfterARestart(@TempDir Path folder) throws Exception {
     int port = Ports.free(1).get(0);
     Path outside =
         Files.writeString(

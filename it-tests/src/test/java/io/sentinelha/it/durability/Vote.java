@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * What a supervisor says about its vote.
+ * A supervisor's reply to a vote request.
  *
- * @param leader whom it voted for; {@code *} when it names nobody
- * @param epoch of that vote, or of the last one when it names nobody
+ * @param leader the candidate that it voted for, or {@code *}
+ * @param epoch the epoch of its latest vote
  */
 record Vote(String leader, long epoch) {
 
@@ -18,7 +18,7 @@ record Vote(String leader, long epoch) {
   static Vote of(RespValue reply) throws IOException {
     List<RespValue> parts = RespClient.elements(reply);
     if (parts.size() != 3) {
-      throw new IOException("no answer about a vote: " + reply);
+      throw new IOException("unexpected reply to a vote request: " + reply);
     }
     return new Vote(RespClient.text(parts.get(1)), Long.parseLong(RespClient.text(parts.get(2))));
   }

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A supervisor as a process, which is asked for votes. It finds nothing down by itself. */
+/**
+ * A supervisor process that tests ask for votes. Its down-after is too long for it to start a
+ * failover.
+ */
 final class Voter implements AutoCloseable {
 
   static final String PRIMARY = "orders";
@@ -28,9 +31,9 @@ final class Voter implements AutoCloseable {
   }
 
   /**
-   * Starts one.
+   * Starts the process.
    *
-   * @param home where its configuration is made
+   * @param home the directory for its configuration file
    * @param logs where its output goes
    */
   static Voter start(Path home, Path logs, int port, int primaryPort) throws IOException {
@@ -53,7 +56,7 @@ final class Voter implements AutoCloseable {
         START_MILLIS,
         () -> {
           if (!process.isAlive()) {
-            throw new AssertionError("it did not come up: " + process.output());
+            throw new AssertionError("the supervisor exited during startup: " + process.output());
           }
           try (RespClient client = connect()) {
             return RespClient.text(client.call("PING")).equals("PONG");

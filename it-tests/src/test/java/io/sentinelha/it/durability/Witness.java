@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Remembers everything that one supervisor said, in all its lives, and notes contradictions. */
+/** Records a supervisor's votes and epochs across restarts, and collects any contradictions. */
 final class Witness {
 
   private final TreeMap<Long, String> leaders = new TreeMap<>();
@@ -13,7 +13,7 @@ final class Witness {
   private long answers;
   private long highestEpoch;
 
-  /** The supervisor answered about its vote. */
+  /** Records a reply to a vote request. */
   synchronized void heard(Vote vote) {
     answers++;
     highestEpoch = Math.max(highestEpoch, vote.epoch());
@@ -27,8 +27,7 @@ final class Witness {
   }
 
   /**
-   * The supervisor named an epoch as the current one, to others or in its file, when everything it
-   * had said before was heard.
+   * Records the supervisor's current epoch. Call it only after all earlier replies are recorded.
    */
   synchronized void heardCurrentEpoch(String where, long epoch) {
     if (epoch < highestEpoch) {
@@ -37,7 +36,7 @@ final class Witness {
     highestEpoch = Math.max(highestEpoch, epoch);
   }
 
-  /** The first answer after a restart, to a rival who wanted a vote in an epoch of before. */
+  /** Records the reply, after a restart, to a request for a vote in an earlier epoch. */
   synchronized void heardAfterRestart(long asked, Vote vote) {
     if (vote.epoch() < highestEpoch) {
       contradictions.add(
@@ -47,7 +46,7 @@ final class Witness {
     heard(vote);
   }
 
-  /** The latest epochs in which it voted, with whom it voted for. */
+  /** The latest votes: candidates by epoch. */
   synchronized Map<Long, String> latestVotes(int count) {
     TreeMap<Long, String> latest = new TreeMap<>(leaders.descendingMap());
     while (latest.size() > count) {

@@ -1,7 +1,6 @@
 /**
- * What a supervisor said is true after it was killed, and nothing is said that the disk did not
- * take. The processes are killed by SIGKILL, which loses what was not written, but not what was
- * written and not synchronised: that needs a power cut.
+ * Tests that a supervisor saves votes and epochs before it reports them. SIGKILL loses unwritten
+ * data only, so a missing fsync is not detected here.
  */
 @NullMarked
 package io.sentinelha.it.durability;

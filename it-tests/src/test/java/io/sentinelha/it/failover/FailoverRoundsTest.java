@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One group through several failovers: each leaves it as able to survive the next as before. */
+/** One group goes through several failovers in a row and recovers fully after each. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class FailoverRoundsTest {
 
@@ -32,7 +32,7 @@ final class FailoverRoundsTest {
     group = ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder);
   }
 
-  /** What makes a primary fail, and what brings it back. */
+  /** A way to make the master fail and to bring it back. */
   private interface Fault {
     void strike(ServerProcess primary) throws IOException, InterruptedException;
 
@@ -86,12 +86,12 @@ final class FailoverRoundsTest {
 
       int primary = group.awaitSwitch(PATIENCE_MILLIS);
       Await.until(
-          "writes go on at the new primary",
+          "writes go on at the new master",
           PATIENCE_MILLIS,
           () -> writer.firstElsewhere(failing.port, struck).isPresent());
       fault.heal(failing);
       Await.until(
-          "the former primary follows the new one",
+          "the former master follows the new one",
           PATIENCE_MILLIS,
           () -> group.follows(failing.port, primary));
       group.awaitHealthy(PATIENCE_MILLIS);

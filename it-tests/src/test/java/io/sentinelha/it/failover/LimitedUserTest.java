@@ -16,13 +16,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** Supervisors log in to the data servers as an ACL user with minimal permissions. */
 final class LimitedUserTest {
 
   private static final int PATIENCE_MILLIS = 60_000;
   private static final GroupSettings.Secrets SECRETS =
       new GroupSettings.Secrets("for-supervisors", "for-servers");
 
-  /** What the manual of Redis Sentinel tells operators to permit, and no more. */
+  /** Exactly the permissions that the Redis Sentinel documentation lists. */
   private static final List<String> PERMITTED =
       List.of(
           "allchannels",
@@ -55,7 +56,7 @@ final class LimitedUserTest {
   }
 
   @Test
-  void whatAFailoverWouldLackIsNamedBeforeIt(@TempDir Path folder)
+  void missingPermissionsAreLoggedBeforeAFailover(@TempDir Path folder)
       throws IOException, InterruptedException {
     List<String> some = new ArrayList<>(PERMITTED);
     some.removeAll(List.of("+slaveof", "+exec"));
@@ -63,12 +64,12 @@ final class LimitedUserTest {
       ServerProcess supervisor = group.supervisors().get(0);
 
       Await.until(
-          "both rights are named",
+          "both missing permissions are logged",
           PATIENCE_MILLIS,
           () ->
               supervisor.output().contains("to=\"SLAVEOF\"")
                   && supervisor.output().contains("to=\"EXEC\""));
-      group.awaitHealthy(PATIENCE_MILLIS); // It is watched all the same.
+      group.awaitHealthy(PATIENCE_MILLIS); // Monitoring still works.
     }
   }
 

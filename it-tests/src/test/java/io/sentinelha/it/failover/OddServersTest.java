@@ -14,15 +14,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Groups as people report them: with disabled commands, broken links, two addresses. */
+/** Failovers with renamed commands, a broken replication link, and a server with two addresses. */
 final class OddServersTest {
   private static final int PATIENCE = 60_000;
 
   @TempDir private Path folder;
 
-  /**
-   * A group with more directives for the master and the first replica, which is the preferred one.
-   */
+  /** Starts a group with extra directives for the master and for the preferred replica. */
   private ProcessGroup start(String master, String replica) throws IOException {
     List<List<String>> servers =
         Stream.of(master, "--replica-priority 10 " + replica, "")
@@ -43,7 +41,7 @@ final class OddServersTest {
     try (ProcessGroup group = start("", "--rename-command SLAVEOF hidden")) {
       group.primary().kill();
       Await.until(
-          "the other one leads",
+          "the other replica is promoted",
           PATIENCE,
           () -> ask(group.servers().get(2), "INFO").contains("role:master"));
     }
@@ -70,7 +68,7 @@ final class OddServersTest {
       ask(group.servers().get(1), "CLIENT KILL TYPE master");
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
-            "one address goes",
+            "the duplicate address is removed",
             PATIENCE,
             () -> supervisor.output().contains("-duplicate-slave slave 127.0.0.1"));
       }

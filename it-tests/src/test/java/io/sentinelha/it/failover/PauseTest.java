@@ -24,7 +24,7 @@ final class PauseTest {
       throws IOException, InterruptedException {
     try (ProcessGroup group = ProcessGroup.start(Product.group(1_000), folder)) {
       Await.until(
-          "all have taken it",
+          "all supervisors accept the pause",
           PATIENCE_MILLIS,
           () ->
               ask(group, 0, "PAUSE", ProcessGroup.NAME, "3600", "REASON", "new racks")
@@ -33,23 +33,25 @@ final class PauseTest {
       group.primary().kill();
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
-            "a failover would begin",
+            "the failover is held back",
             PATIENCE_MILLIS,
             () -> supervisor.output().contains("+failover-held-back"));
       }
       assertThat(ask(group, 1, "CKQUORUM", ProcessGroup.NAME))
           .contains("PAUSED 3 usable", "new racks");
 
-      // Nobody is left who could tell the first one: it knows from its disk.
+      // All supervisors are killed, so the first one can only learn of the pause from its disk.
       for (ServerProcess supervisor : group.supervisors()) {
         supervisor.kill();
       }
       group.supervisors().get(0).restart();
-      Await.until("it is paused", PATIENCE_MILLIS, () -> isPaused(group, 0));
+      Await.until("the first supervisor is paused", PATIENCE_MILLIS, () -> isPaused(group, 0));
       group.supervisors().get(1).restart();
       group.supervisors().get(2).restart();
       Await.until(
-          "the others are", PATIENCE_MILLIS, () -> isPaused(group, 1) && isPaused(group, 2));
+          "the other supervisors are paused",
+          PATIENCE_MILLIS,
+          () -> isPaused(group, 1) && isPaused(group, 2));
       for (int i = 0; i < group.supervisors().size(); i++) {
         try (RespClient client = group.supervisorAt(group.supervisors().get(i).port)) {
           assertThat(ProcessGroup.primaryAt(client)).isEqualTo(Optional.of(before));

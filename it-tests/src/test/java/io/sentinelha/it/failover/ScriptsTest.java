@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scripts of a configuration are called in a failover as Redis Sentinel calls them. */
+/** Notification and reconfiguration scripts are called in a failover as by Redis Sentinel. */
 final class ScriptsTest {
 
   private static final int PATIENCE_MILLIS = 60_000;
@@ -28,7 +28,7 @@ final class ScriptsTest {
 
   @ParameterizedTest
   @MethodSource("supervisors")
-  void everySupervisorTellsClientsOnceAndReportsWarnings(
+  void everySupervisorRunsTheReconfigScriptOnceAndReportsWarnings(
       List<String> supervisor, @TempDir Path folder) throws IOException, InterruptedException {
     Path moves = folder.resolve("moves");
     Path warnings = folder.resolve("warnings");
@@ -51,18 +51,24 @@ final class ScriptsTest {
 
       String addresses = " start 127.0.0.1 " + from + " 127.0.0.1 " + to;
       String observer = ProcessGroup.NAME + " observer" + addresses;
-      Await.until("all have called", PATIENCE_MILLIS, () -> calls(moves).size() >= 3);
+      Await.until(
+          "all supervisors ran the reconfiguration script",
+          PATIENCE_MILLIS,
+          () -> calls(moves).size() >= 3);
       assertThat(calls(moves))
           .containsExactlyInAnyOrder(ProcessGroup.NAME + " leader" + addresses, observer, observer);
       String address = " " + ProcessGroup.NAME + " 127.0.0.1 " + from;
       String switched = "+switch-master" + address + " 127.0.0.1 " + to;
-      Await.until("all have reported", PATIENCE_MILLIS, () -> count(warnings, switched) >= 3);
+      Await.until(
+          "all supervisors ran the notification script",
+          PATIENCE_MILLIS,
+          () -> count(warnings, switched) >= 3);
       assertThat(calls(warnings)).contains("+sdown master" + address);
       assertThat(count(warnings, switched)).isEqualTo(3);
     }
   }
 
-  /** A program that adds its arguments to a file. */
+  /** Creates a script that appends its arguments to a file. */
   private static Path program(Path folder, Path output) throws IOException {
     Path file = folder.resolve("to-" + output.getFileName());
     Files.writeString(file, "#!/bin/sh\necho \"$@\" >> " + output + "\n");

@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The command line warns of a switchover after which the old master could not replicate. */
 final class SwitchoverChecksTest {
 
   private static final String PASSWORD = "for-servers";

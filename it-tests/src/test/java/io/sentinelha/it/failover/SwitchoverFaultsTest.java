@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Processes die in the middle of a switchover on redis-server, under a writer. A sample: the
- * simulation's SwitchoverTest has every fault at every moment.
+ * Processes die during a switchover on redis-server, under writes. These are samples; the
+ * simulation's SwitchoverTest covers every fault at every step.
  */
 final class SwitchoverFaultsTest {
 
-  /** Also the length of the pause; in half of it the target must have caught up. */
+  /** Also the length of the write pause; the target must catch up within half of it. */
   private static final int DOWN_AFTER_MILLIS = 4_000;
 
   private static final int PATIENCE_MILLIS = 60_000;
@@ -90,7 +90,7 @@ final class SwitchoverFaultsTest {
   }
 
   @Test
-  void theLeaderDiesBehindThePromotion() throws IOException, InterruptedException {
+  void theLeaderDiesAfterThePromotion() throws IOException, InterruptedException {
     operator.call("SENTINEL", "SIMULATE-FAILURE", "crash-after-promotion");
     order();
     leader.waitForEnd(PATIENCE_MILLIS / 1_000);
@@ -99,7 +99,9 @@ final class SwitchoverFaultsTest {
     assertThat(survivingMaster()).isIn(former, target);
   }
 
-  /** A target that hangs does not catch up, so the switchover stays at that step. */
+  /**
+   * Pauses the target so that it cannot catch up, which holds the switchover in its write pause.
+   */
   private void holdInThePause() throws IOException, InterruptedException {
     target.pause();
     order();
@@ -117,8 +119,8 @@ final class SwitchoverFaultsTest {
   }
 
   /**
-   * Writes go on without the dead. When those are back, all follow one master, which has every
-   * write that was acknowledged.
+   * Checks that writes continue, restarts the killed processes, and returns the master, which must
+   * have every acknowledged write.
    */
   private ServerProcess survivingMaster() throws IOException, InterruptedException {
     awaitWrites();

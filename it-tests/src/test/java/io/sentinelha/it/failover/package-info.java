@@ -1,4 +1,4 @@
-/** Failover after failover in one group. How long they take is measured elsewhere. */
+/** Tests of failovers and switchovers on redis-server. The bench module measures their duration. */
 @NullMarked
 package io.sentinelha.it.failover;
 

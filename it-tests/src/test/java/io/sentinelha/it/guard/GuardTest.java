@@ -23,14 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Supervisors put the guard on, keep it on, and say when it makes the primary refuse writes. */
+/**
+ * Supervisors set the write guard ({@code min-replicas-*}) on the master, restore it when it is
+ * changed, and report when it makes the master refuse writes.
+ */
 class GuardTest {
 
   private static final int PATIENCE_MILLIS = 60_000;
 
   /**
-   * Each supervisor looks once a second, and mends what it finds unless it did so within the last
-   * second. Looks are counted, not time, of which a busy machine takes as much as it likes.
+   * Each supervisor checks the settings once a second and repairs them at most once a second. The
+   * test counts checks instead of time, which is unbounded on a loaded machine.
    */
   private static final int MOST_LOOKS = 3;
 
@@ -39,7 +42,7 @@ class GuardTest {
   @TempDir Path folder;
 
   @Test
-  void settingThatSomebodyChangedIsRepairedAfterFewLooks(TestReporter reporter) throws Exception {
+  void aChangedSettingIsRepairedWithinFewChecks(TestReporter reporter) throws Exception {
     try (ProcessGroup group = guardedGroup()) {
       ServerProcess primary = group.primary();
       try (RespClient client = new RespClient(primary.port, 500)) {
@@ -54,7 +57,7 @@ class GuardTest {
       assertThat(
               whoSaid(
                   group, "+guard-fix master " + ProcessGroup.NAME + " 127.0.0.1 " + primary.port))
-          .as("supervisors that told of a repair")
+          .as("supervisors that logged a repair")
           .isNotEmpty();
     }
   }
@@ -67,12 +70,12 @@ class GuardTest {
     Await.until(setting + " is repaired", PATIENCE_MILLIS, () -> Guarded.has(client));
     long millis = (System.nanoTime() - start) / 1_000_000;
     assertThat(looksBefore("config set " + setting + " " + wanted, client))
-        .as("looks of each supervisor before %s was repaired", setting)
+        .as("checks by each supervisor before %s was repaired", setting)
         .allSatisfy((supervisor, looks) -> assertThat(looks).isLessThanOrEqualTo(MOST_LOOKS));
     return millis;
   }
 
-  /** How often each client read the settings before somebody mended one. */
+  /** How often each client read the settings before the repair. */
   private static Map<String, Integer> looksBefore(String repair, RespClient client)
       throws IOException {
     Map<String, Integer> looks = new TreeMap<>();
@@ -84,12 +87,12 @@ class GuardTest {
         looks.merge(command.client, 1, Integer::sum);
       }
     }
-    throw new AssertionError("nobody said " + repair);
+    throw new AssertionError("no supervisor sent " + repair);
   }
 
   /**
-   * The promoted server's own record of what it did tells the order: the settings came before it
-   * stopped being a replica, so nobody can have been told of a primary without them.
+   * The promoted server's slow log shows that it got the settings before its promotion, so no
+   * client can have seen an unguarded master.
    */
   @Test
   void replicaIsGuardedBeforeItIsPromoted() throws Exception {
@@ -122,14 +125,14 @@ class GuardTest {
   }
 
   /**
-   * What a server ran.
+   * A command from the slow log.
    *
    * @param text in lower case
    * @param client its address
    */
   private record Command(String text, String client) {}
 
-  /** From now on the server remembers every command. */
+  /** Makes the slow log record every command. */
   private static void keepCommands(RespClient client) throws IOException {
     client.call("CONFIG", "SET", "slowlog-max-len", "100000");
     client.call("CONFIG", "SET", "slowlog-log-slower-than", "0");
@@ -151,7 +154,7 @@ class GuardTest {
   }
 
   @Test
-  void tooFewReplicasThatKeepUpAreReportedAndSoIsTheEndOfIt() throws Exception {
+  void tooFewGoodReplicasAndTheRecoveryAreReported() throws Exception {
     try (ProcessGroup group = guardedGroup()) {
       String subject = " master " + ProcessGroup.NAME + " 127.0.0.1 " + group.primary().port;
       List<ServerProcess> replicas =
@@ -162,7 +165,7 @@ class GuardTest {
         replica.pause();
       }
       Await.until(
-          "all supervisors tell of it",
+          "all supervisors log +guard-unsatisfied",
           PATIENCE_MILLIS,
           () -> whoSaid(group, "+guard-unsatisfied" + subject + " good-replicas 0/1").size() == 3);
       assertThat(whoSaid(group, "-guard-unsatisfied" + subject)).isEmpty();
@@ -174,7 +177,7 @@ class GuardTest {
         replica.resume();
       }
       Await.until(
-          "all supervisors tell of the end",
+          "all supervisors log -guard-unsatisfied",
           PATIENCE_MILLIS,
           () -> whoSaid(group, "-guard-unsatisfied" + subject + " good-replicas ").size() == 3);
     }
@@ -199,7 +202,7 @@ class GuardTest {
     try (ServerProcess supervisor =
         ServerProcess.start(command, folder, "supervisor", ports.get(0))) {
       Await.until(
-          "the watch begins", PATIENCE_MILLIS, () -> supervisor.output().contains("+monitor"));
+          "monitoring starts", PATIENCE_MILLIS, () -> supervisor.output().contains("+monitor"));
       List<String> warnings =
           supervisor.output().lines().filter(l -> l.contains("min-replicas-max-lag")).toList();
       if (warned) {
@@ -222,7 +225,7 @@ class GuardTest {
                 Guarded.lines()),
             folder);
     Await.until(
-        "the primary is guarded",
+        "the master is guarded",
         PATIENCE_MILLIS,
         () -> {
           try (RespClient client = new RespClient(group.primary().port, 500)) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** The guard that these tests ask for, and how a server is asked for its own. */
+/** The write guard settings of these tests, and helpers that read them from a server. */
 final class Guarded {
 
   static final int LAG_SECONDS = 2;

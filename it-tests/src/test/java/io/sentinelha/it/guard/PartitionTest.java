@@ -22,8 +22,8 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The primary, a client and one supervisor on one side of a cut; two replicas, each with a
- * supervisor, on the other.
+ * A partition separates the guarded master, a client and one supervisor from two replicas and two
+ * supervisors.
  */
 class PartitionTest {
 
@@ -33,8 +33,8 @@ class PartitionTest {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   /**
-   * A server counts the lag in whole seconds and looks once a second, so it may acknowledge for up
-   * to two seconds more than the window; the third is for a machine that is busy with other tests.
+   * A server counts lag in whole seconds and checks it once a second, so it may acknowledge writes
+   * for two seconds beyond the window. The third second allows for a loaded machine.
    */
   private static final long LONGEST_NANOS = (Guarded.LAG_SECONDS + 2 + 1) * SECOND_NANOS;
 
@@ -67,10 +67,10 @@ class PartitionTest {
   }
 
   @Test
-  void primaryThatIsCutOffRefusesWritesWhileTheOthersPromote(TestReporter reporter)
+  void isolatedMasterRefusesWritesWhileTheMajorityFailsOver(TestReporter reporter)
       throws Exception {
     Host cut = hosts.get(0);
-    Await.until("everybody knows everybody", PATIENCE_MILLIS, this::isComplete);
+    Await.until("the supervisors have discovered all nodes", PATIENCE_MILLIS, this::isComplete);
     try (Writer writer = new Writer(cut.outside(), SERVER_PORT)) {
       Await.until("the client writes", PATIENCE_MILLIS, () -> writer.countAcknowledged() > 500);
 
@@ -80,18 +80,18 @@ class PartitionTest {
           "writes are refused", PATIENCE_MILLIS, () -> writer.firstRefusedAfter(since).isPresent());
       long refused = writer.firstRefusedAfter(since).orElseThrow() - since;
       assertThat(refused).isLessThan(LONGEST_NANOS);
-      Await.until("the others have a new primary", PATIENCE_MILLIS, () -> newPrimary() >= 0);
+      Await.until("the others have a new master", PATIENCE_MILLIS, () -> newPrimary() >= 0);
       long promoted = System.nanoTime() - since;
       int next = newPrimary();
-      Await.until("the new primary takes writes", PATIENCE_MILLIS, () -> takesWrites(next));
+      Await.until("the new master takes writes", PATIENCE_MILLIS, () -> takesWrites(next));
       assertThat(writer.lastAcknowledged().orElseThrow() - since)
-          .as("no write is acknowledged again while the cut lasts")
+          .as("no write is acknowledged again during the partition")
           .isLessThanOrEqualTo(refused);
       assertThat(primaryNamedBy(0)).as("the supervisor without a majority").isEqualTo(0);
 
       List<Long> lost;
       try (RespClient client = server(next)) {
-        assertThat(Guarded.has(client)).as("the new primary is guarded").isTrue();
+        assertThat(Guarded.has(client)).as("the new master is guarded").isTrue();
         lost = writer.missingOn(client);
       }
       reporter.publishEntry(
@@ -102,12 +102,12 @@ class PartitionTest {
                   lost.size(),
                   writer.countAcknowledged()));
       assertThat(lost)
-          .as("only what was acknowledged around and after the cut can be lost")
+          .as("only what was acknowledged around and after the start of the partition can be lost")
           .allMatch(acknowledged -> acknowledged > since - SECOND_NANOS);
 
       network.heal(cut);
       Await.until(
-          "the former primary follows the new one",
+          "the former master follows the new one",
           PATIENCE_MILLIS,
           () -> hosts.get(next).inside().equals(followedBy(0)));
       Await.until("its supervisor agrees", PATIENCE_MILLIS, () -> primaryNamedBy(0) == next);
@@ -135,7 +135,7 @@ class PartitionTest {
     }
   }
 
-  /** The host on which both supervisors of the majority see a new primary; -1 while they do not. */
+  /** The index of the new master according to both majority supervisors; -1 until they agree. */
   private int newPrimary() throws IOException {
     int named = primaryNamedBy(1);
     return named > 0 && named == primaryNamedBy(2) ? named : -1;

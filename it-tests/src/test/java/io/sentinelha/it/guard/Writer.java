@@ -9,12 +9,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A client that stays with one server, whatever happens, and writes one key after the other,
- * remembering which writes were acknowledged and which were refused for want of replicas.
+ * A client that writes to one fixed server and records which writes were acknowledged and which
+ * were refused with NOREPLICAS.
  */
 final class Writer implements AutoCloseable {
 
-  /** The end of one write. */
+  /** The result of one write. */
   private record Outcome(long sequence, long nanos, boolean acknowledged) {}
 
   private static final String PREFIX = "written:";
@@ -77,7 +77,7 @@ final class Writer implements AutoCloseable {
         .min();
   }
 
-  /** When each of the acknowledged writes was acknowledged that a server does not have. */
+  /** The acknowledgement times of the writes that a server lacks. */
   List<Long> missingOn(RespClient server) throws IOException {
     List<Long> missing = new ArrayList<>();
     for (Outcome outcome : outcomes()) {

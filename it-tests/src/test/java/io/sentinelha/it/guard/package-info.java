@@ -1,7 +1,7 @@
 /**
- * The bound on lost writes: supervisors keep min-replicas-to-write and min-replicas-max-lag set on
- * real servers. The partition is a real one, between network namespaces; it needs root and the
- * {@code ip} program.
+ * Tests of the write guard: supervisors keep min-replicas-to-write and min-replicas-max-lag set on
+ * the master to bound lost writes. The partition test uses network namespaces, and needs root and
+ * {@code ip}.
  */
 @NullMarked
 package io.sentinelha.it.guard;

@@ -22,7 +22,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary is killed; afterwards the group tells truly who led, who voted and who was chosen. */
+/**
+ * After a failover, {@code explain} and {@code history} report the real leader, votes and replica.
+ */
 final class ExplainedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
@@ -31,7 +33,7 @@ final class ExplainedFailoverTest {
   @TempDir private Path folder;
 
   @Test
-  void theTrueLeaderVotesAndReplicaAreToldAndARestartForgetsNothing() throws Exception {
+  void leaderVotesAndReplicaAreReportedAndSurviveARestart() throws Exception {
     ProcessGroup.Setup setup = Product.group(DOWN_AFTER_MILLIS, List.of(), Optional.empty());
     try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
       int killed = group.primary().port;
@@ -50,13 +52,13 @@ final class ExplainedFailoverTest {
           .contains("  leader  127.0.0.1:" + leader.port + ", with ")
           .contains("  127.0.0.1:" + promoted + "  CHOSEN");
       votesAreThoseOfTheLogs(group, leader);
-      theWireTellsTheSame(group, leader, promoted);
+      theCommandRepliesAgree(group, leader, promoted);
 
       List<String> before = lines(leader, "history");
       assertThat(leader.terminate(30)).isZero();
       leader.restart();
       Await.until(
-          "the leader remembers",
+          "the leader has reloaded its history",
           PATIENCE_MILLIS,
           () -> {
             try (RespClient client = group.supervisorAt(leader.port)) {
@@ -75,7 +77,7 @@ final class ExplainedFailoverTest {
   private static ServerProcess awaitLeader(ProcessGroup group) {
     List<ServerProcess> leaders = new ArrayList<>();
     Await.until(
-        "somebody has led to the end",
+        "a leader has completed the failover",
         PATIENCE_MILLIS,
         () -> {
           for (ServerProcess supervisor : group.supervisors()) {
@@ -100,7 +102,7 @@ final class ExplainedFailoverTest {
     }
   }
 
-  /** Who voted for whom in the last epoch stands in each supervisor's own log. */
+  /** Compares the reported votes with each supervisor's own log. */
   private void votesAreThoseOfTheLogs(ProcessGroup group, ServerProcess leader) throws Exception {
     JsonNode document =
         new ObjectMapper().readTree(String.join("\n", lines(leader, "explain", "--json")));
@@ -131,7 +133,7 @@ final class ExplainedFailoverTest {
     assertThat(told).isGreaterThanOrEqualTo(2);
   }
 
-  private static void theWireTellsTheSame(ProcessGroup group, ServerProcess leader, int promoted)
+  private static void theCommandRepliesAgree(ProcessGroup group, ServerProcess leader, int promoted)
       throws IOException {
     try (RespClient client = group.supervisorAt(leader.port)) {
       List<RespValue> all =
@@ -144,7 +146,7 @@ final class ExplainedFailoverTest {
       String json = RespClient.text(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, id));
       assertThat(new ObjectMapper().readTree(json).path("id").asText()).isEqualTo(id);
       assertThat(client.call("SENTINEL", "EXPLAIN", ProcessGroup.NAME, "9999").toString())
-          .as("an id that is not there")
+          .as("an unknown id")
           .contains("Null");
       for (String wrong :
           List.of(

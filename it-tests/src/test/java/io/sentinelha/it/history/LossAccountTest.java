@@ -18,19 +18,19 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What supervisors say was lost is what real servers have lost. */
+/** The data loss that supervisors report matches what the servers really lost. */
 final class LossAccountTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
 
-  /** No restart takes as long. */
+  /** Longer than any restart. */
   private static final int LONG_DOWN_AFTER_MILLIS = 60_000;
 
   private static final int PATIENCE_MILLIS = 120_000;
   private static final int WRITES = 1_000;
   private static final String VALUE = "v".repeat(100);
 
-  /** Of one write in the stream to replicas: a count and three texts, each with its length. */
+  /** The size of one SET in the replication stream: an array header and three bulk strings. */
   private static final long WRITE_BYTES = 4 + 9 + 11 + 108;
 
   @TempDir private Path folder;
@@ -82,9 +82,9 @@ final class LossAccountTest {
       awaitLoss(group, "switched", "unknown");
 
       old.resume();
-      // Others may be too late to ask it: it copies the new master's data at once.
+      // Some supervisors may query the old master too late, because it resyncs at once.
       Map<String, String> told = awaitExact(group);
-      // The rest are hellos of the supervisors, which are in the stream, too.
+      // The excess is hello messages, which are also in the replication stream.
       assertThat(Long.parseLong(told.getOrDefault("lost-bytes-at-least", "")))
           .isBetween(WRITES * WRITE_BYTES, WRITES * WRITE_BYTES + 20_000);
       for (ServerProcess supervisor : group.supervisors()) {
@@ -97,7 +97,7 @@ final class LossAccountTest {
   private static Map<String, String> awaitExact(ProcessGroup group) {
     Map<String, String> exact = new HashMap<>();
     Await.until(
-        "a loss that somebody has compared",
+        "a supervisor reports the exact loss",
         PATIENCE_MILLIS,
         () -> {
           for (ServerProcess supervisor : group.supervisors()) {
@@ -121,7 +121,7 @@ final class LossAccountTest {
   void aMasterThatComesBackEmptyIsALossWithoutAFailover() throws Exception {
     ProcessGroup.Setup setup = Product.group(LONG_DOWN_AFTER_MILLIS, List.of(), Optional.empty());
     try (ProcessGroup group = ProcessGroup.start(setup, folder.resolve("group"))) {
-      // Or a replica may be promoted before it has copied the void.
+      // Otherwise a replica could be promoted before it syncs from the empty master.
       for (ServerProcess server : group.servers()) {
         try (RespClient client = group.serverAt(server.port)) {
           client.call("CONFIG", "SET", "replica-priority", "0");
@@ -131,7 +131,7 @@ final class LossAccountTest {
       long written = System.nanoTime();
       for (ServerProcess supervisor : group.supervisors()) {
         Await.until(
-            "the master has reported since",
+            "the supervisor has an INFO reply from after the writes",
             PATIENCE_MILLIS,
             () -> infoAge(group, supervisor) < (System.nanoTime() - written) / 1_000_000 - 100);
       }

@@ -1,4 +1,4 @@
-/** What supervisors remember of failovers, and how it is explained, with real processes. */
+/** Tests of the failover history and its explanation, with real processes. */
 @NullMarked
 package io.sentinelha.it.history;
 

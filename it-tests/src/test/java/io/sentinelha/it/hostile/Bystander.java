@@ -7,10 +7,10 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A well-behaved client that asks again and again, and notes how long an answer took. */
+/** A well-behaved client that queries the supervisor continuously and records the slowest reply. */
 final class Bystander implements AutoCloseable {
 
-  /** What a client of Sentinel waits for before it turns to the next one. */
+  /** How long a Sentinel client waits before it tries the next supervisor. */
   private static final long BOUND_MILLIS = 5_000;
 
   private final RespClient client;
@@ -31,7 +31,7 @@ final class Bystander implements AutoCloseable {
         long begin = System.nanoTime();
         client.send("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster");
         if (RespClient.elements(client.receive(Daemon.PATIENCE_MILLIS)).size() != 2) {
-          throw new IOException("another answer than an address");
+          throw new IOException("the reply is not an address");
         }
         slowestNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
         answers.incrementAndGet();
@@ -41,7 +41,7 @@ final class Bystander implements AutoCloseable {
     }
   }
 
-  /** Ends it, and holds that it was served all the time. */
+  /** Stops the client and asserts that every request was answered in time. */
   String assertServed() throws InterruptedException {
     done = true;
     thread.join();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One configuration error of every class, at the built program: it says where, what and why, ends
- * with status 1, and leaves the file and its folder as they were.
+ * For each class of configuration error, the supervisor reports the line and the cause, exits with
+ * status 1, and leaves the file and its directory unchanged.
  */
 final class ConfigErrorsTest {
 
@@ -33,7 +33,7 @@ final class ConfigErrorsTest {
   private static final int AT_ONCE = 4;
   private static final int PATIENCE_SECONDS = 120;
 
-  /** What is in the file, and what is said of it behind the file's name. */
+  /** The content of the file, and the message expected after the file name. */
   private static final Map<String, String> CASES = new LinkedHashMap<>();
 
   static {
@@ -145,7 +145,9 @@ final class ConfigErrorsTest {
             .redirectOutput(out.toFile())
             .start();
     try {
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as("it ends").isTrue();
+      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS))
+          .as("the supervisor exits")
+          .isTrue();
       return new Verdict(process.exitValue(), Files.readString(out, StandardCharsets.UTF_8));
     } finally {
       process.destroyForcibly();

@@ -11,10 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A supervisor of ours as a process; it watches a primary that does not exist. */
+/** A supervisor process that monitors a nonexistent master. */
 final class Daemon implements AutoCloseable {
 
-  /** Tests run in the folder of their module. */
+  /** Tests run in their module's directory. */
   static final String LAUNCHER =
       Path.of("..", "bin", "sentinel").toAbsolutePath().normalize().toString();
 
@@ -32,7 +32,7 @@ final class Daemon implements AutoCloseable {
     return startBy(List.of(LAUNCHER), folder, lines);
   }
 
-  /** Starts one by a command line that ends with the program. */
+  /** Starts it with a custom command, to which the configuration file is appended. */
   static Daemon startBy(List<String> program, Path folder, String... lines) throws IOException {
     int port = Ports.free(1).get(0);
     List<String> all = new ArrayList<>(List.of("port " + port, "bind 127.0.0.1"));
@@ -65,7 +65,7 @@ final class Daemon implements AutoCloseable {
     return new Wire(port());
   }
 
-  /** How many clients the daemon says that it has, the asking one included. */
+  /** {@code connected_clients} from INFO, which includes this query's connection. */
   int connectedClients() throws IOException {
     try (RespClient client = new RespClient(port(), PATIENCE_MILLIS)) {
       String count = RespClient.info(client.call("INFO", "clients")).get("connected_clients");

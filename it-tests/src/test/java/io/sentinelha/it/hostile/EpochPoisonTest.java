@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One message with an epoch that cannot be would forbid every failover from then on. */
+/** Out-of-range epochs are ignored. If one were adopted, no further failover would be possible. */
 final class EpochPoisonTest {
 
   private static final List<String> EPOCHS =
@@ -36,7 +36,7 @@ final class EpochPoisonTest {
   private static final int PATIENCE_MILLIS = 120_000;
 
   @Test
-  void aGroupStillFailsOverAfterThem(@TempDir Path folder) throws Exception {
+  void aGroupStillFailsOverAfterOutOfRangeEpochs(@TempDir Path folder) throws Exception {
     List<String> ours = List.of(Daemon.LAUNCHER, "{conf}");
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that send much or never read cost others little, and the process a bounded amount. */
+/** Clients that flood the supervisor or never read neither starve others nor exhaust its memory. */
 final class FloodTest {
 
   private static final int PINGS = 100_000;
@@ -29,7 +29,7 @@ final class FloodTest {
   private static final int REQUESTS = 20_000;
   private static final int HOARDERS = 200;
 
-  /** What the process may grow by: twice what the hoarders send; the readers would need more. */
+  /** Twice the size of all partial requests, and less than the unread replies would need. */
   private static final long GROWTH_KIB = 512 << 10;
 
   private Daemon daemon;
@@ -38,7 +38,7 @@ final class FloodTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    // Without a limit the figure would tell when garbage is collected. One that holds more ends.
+    // Without a heap limit, resident memory would depend on GC timing. A leak ends the process.
     daemon = Daemon.startBy(List.of("env", "SENTINEL_JAVA_OPTS=-Xmx384m", Daemon.LAUNCHER), folder);
     bystander = new Bystander(daemon.port());
     residentBefore = daemon.process.residentKib();
@@ -77,19 +77,19 @@ final class FloodTest {
   }
 
   @Test
-  void whoNeverReadsIsNotServedWithoutEnd(TestReporter reporter) throws Exception {
+  void unreadRepliesUseBoundedMemory(TestReporter reporter) throws Exception {
     String request = "SENTINEL MASTERS\r\nINFO\r\n";
     assertStuffed(READERS, request.repeat(REQUESTS / 2), reporter);
   }
 
   @Test
-  void whoHoardsHalfARequestTakesNoMoreThanItsSize(TestReporter reporter) throws Exception {
-    // The longest argument, but for its last bytes.
+  void partialRequestsUseNoMoreThanTheirSize(TestReporter reporter) throws Exception {
+    // An argument of the maximum size, without its last bytes.
     String request = "*2\r\n$4\r\nPING\r\n$1048576\r\n" + "x".repeat((1 << 20) - 10);
     assertStuffed(HOARDERS, request, reporter);
   }
 
-  /** Sends to many connections as much as they take, and reads nothing. */
+  /** Sends as much as many connections accept, and reads nothing. */
   private void assertStuffed(int connections, String bytes, TestReporter reporter)
       throws Exception {
     byte[] content = bytes.getBytes(StandardCharsets.ISO_8859_1);
@@ -103,7 +103,7 @@ final class FloodTest {
         channel.configureBlocking(false);
         pending.add(ByteBuffer.wrap(content));
       }
-      // Round after round, until for a while nobody takes anything any more.
+      // Keep writing until no connection has accepted data for a while.
       Idle idle = new Idle();
       Await.until(
           "no connection takes more",
@@ -121,7 +121,7 @@ final class FloodTest {
     private static final int LOOKS = 400;
     private int looks;
 
-    /** Whether nothing was written for many looks. */
+    /** Whether nothing was written in many consecutive polls. */
     boolean since(long written) {
       looks = written == 0 ? looks + 1 : 0;
       return looks == LOOKS;
@@ -134,7 +134,7 @@ final class FloodTest {
       try {
         written += channels.get(i).write(pending.get(i));
       } catch (IOException e) {
-        pending.get(i).position(pending.get(i).limit()); // Sent away, which is an answer too.
+        pending.get(i).position(pending.get(i).limit()); // Disconnected, which is also valid.
       }
     }
     return written;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What strangers call themselves neither breaks the file nor fakes the log. */
+/** Malicious supervisor IDs can neither corrupt the configuration file nor forge log lines. */
 final class JunkHelloTest {
 
   private static final List<String> NAMES =
@@ -28,7 +28,7 @@ final class JunkHelloTest {
           "z".repeat(5_000));
 
   @Test
-  void thePresenceOfStrangersSurvivesARestart(@TempDir Path folder)
+  void theSupervisorRestartsAfterHellosWithMaliciousIds(@TempDir Path folder)
       throws IOException, InterruptedException {
     try (Daemon daemon = Daemon.start(folder)) {
       try (Wire wire = daemon.wire()) {
@@ -49,7 +49,7 @@ final class JunkHelloTest {
   }
 
   @Test
-  void aLineBreakFromOutsideMakesNoLineInTheLog(@TempDir Path folder) throws IOException {
+  void aLineBreakInAnIdIsEscapedInTheLog(@TempDir Path folder) throws IOException {
     try (Daemon daemon = Daemon.start(folder);
         Wire wire = daemon.wire()) {
       wire.ask("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Bytes that are no request get an error and an end; odd requests get an answer. */
+/** Malformed input gets an error and a disconnect; unusual but valid requests get a reply. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class MalformedInputTest {
 
@@ -103,7 +103,7 @@ final class MalformedInputTest {
     }
   }
 
-  static List<Arguments> tooMuchForStrangers() {
+  static List<Arguments> refusedBeforeAuthentication() {
     return List.of(
         Arguments.of("*11\r\n", PROTOCOL + "unauthenticated multibulk length"),
         Arguments.of("*1\r\n$16385\r\n", PROTOCOL + "unauthenticated bulk length"),
@@ -114,8 +114,8 @@ final class MalformedInputTest {
   }
 
   @ParameterizedTest(name = "{index}: {1}")
-  @MethodSource("tooMuchForStrangers")
-  void strangersMayLess(String bytes, String error) throws IOException {
+  @MethodSource("refusedBeforeAuthentication")
+  void unauthenticatedClientsHaveStricterLimits(String bytes, String error) throws IOException {
     try (Wire wire = guarded.wire()) {
       assertThat(wire.send(bytes).takeAll()).startsWith(error).hasSizeLessThan(200);
     }
@@ -136,7 +136,7 @@ final class MalformedInputTest {
   }
 
   @Test
-  void halvesOfRequestsLeaveNothingBehind() throws IOException {
+  void partialRequestsLeakNoConnections() throws IOException {
     int before = daemon.connectedClients();
     List<Wire> halves = new ArrayList<>();
     for (int i = 0; i < HALVES; i++) {
@@ -147,6 +147,9 @@ final class MalformedInputTest {
     for (Wire wire : halves) {
       wire.close();
     }
-    Await.until("they are gone", Daemon.PATIENCE_MILLIS, () -> daemon.connectedClients() <= before);
+    Await.until(
+        "the connections are closed",
+        Daemon.PATIENCE_MILLIS,
+        () -> daemon.connectedClients() <= before);
   }
 }

@@ -19,21 +19,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections cost little, and there are not more of them than may be. */
+/** Connections use little memory, and their number is limited. */
 final class ManyConnectionsTest {
 
   private static final int MANY = 10_000;
   private static final int OWN_FILES = 500;
   private static final int SOURCES = 4;
 
-  /** What an idle connection, or one with half a request, may take. */
+  /** The memory limit for a connection that is idle or has sent a partial request. */
   private static final double KIB_PER_CONNECTION = 16;
 
   private static final byte[] HALF =
       "*3\r\n$8\r\nSENTINEL\r\n$6\r\nMAS".getBytes(StandardCharsets.US_ASCII);
 
   @Test
-  void tenThousandIdleOnesDisturbNobody(@TempDir Path folder, TestReporter reporter)
+  void tenThousandIdleConnectionsDoNotDelayOtherClients(@TempDir Path folder, TestReporter reporter)
       throws Exception {
     assumeThat(openFiles()).as("ulimit -n").isGreaterThan(MANY + OWN_FILES);
     List<Socket> sockets = new ArrayList<>();
@@ -41,7 +41,7 @@ final class ManyConnectionsTest {
         Bystander bystander = new Bystander(daemon.port())) {
       long before = daemon.process.residentKib();
       for (int i = 0; i < MANY; i++) {
-        // From several addresses, as one has not ports enough for everybody who runs tests here.
+        // Several source addresses, because parallel test runs could exhaust the ports of one.
         sockets.add(connect("127.0.0." + (1 + i % SOURCES), daemon.port()));
         if (i % 2 == 0) {
           sockets.get(i).getOutputStream().write(HALF);
@@ -76,9 +76,12 @@ final class ManyConnectionsTest {
   }
 
   @Test
-  void oneClientTooManyIsToldSo(@TempDir Path folder) throws IOException {
+  void aClientBeyondMaxclientsGetsAnError(@TempDir Path folder) throws IOException {
     try (Daemon daemon = Daemon.start(folder, "maxclients 5")) {
-      Await.until("nobody is left", Daemon.PATIENCE_MILLIS, () -> daemon.connectedClients() == 1);
+      Await.until(
+          "no other client is connected",
+          Daemon.PATIENCE_MILLIS,
+          () -> daemon.connectedClients() == 1);
       List<Wire> wires = new ArrayList<>();
       for (int i = 0; i < 5; i++) {
         wires.add(daemon.wire());
@@ -91,13 +94,16 @@ final class ManyConnectionsTest {
         assertThat(wire.ask("ping")).isEqualTo("+PONG\r\n");
         wire.close();
       }
-      Await.until("they are gone", Daemon.PATIENCE_MILLIS, () -> daemon.connectedClients() == 1);
+      Await.until(
+          "the connections are closed",
+          Daemon.PATIENCE_MILLIS,
+          () -> daemon.connectedClients() == 1);
     }
   }
 
-  /** Without a reserve, a leak of connections would forbid votes: none could be saved. */
+  /** Without reserved file descriptors, leaked connections would prevent saving votes. */
   @Test
-  void clientsLeaveFilesForTheState(@TempDir Path folder) throws IOException {
+  void clientsLeaveFileDescriptorsForSavingState(@TempDir Path folder) throws IOException {
     List<String> limited =
         List.of("sh", "-c", "ulimit -n 256; exec \"$0\" \"$1\"", Daemon.LAUNCHER);
     List<Wire> crowd = new ArrayList<>();

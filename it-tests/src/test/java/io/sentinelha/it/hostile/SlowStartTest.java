@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a machine that is busy everything takes longer, and most of all the start. */
+/** Slow class loading at startup must not stall the engine thread on a loaded machine. */
 final class SlowStartTest {
 
-  /** The first that the engine hears; from then on its time runs. */
+  /** The engine's first event, which starts its clock. */
   private static final String BEGIN = " io.sentinelha.core.engine.Event$Started source";
 
   private static final int MOST = 200;
@@ -26,14 +26,14 @@ final class SlowStartTest {
           .toString();
 
   /**
-   * What a first connection loads is a thousand classes and more. Loaded by the engine's thread,
-   * they can take the seconds that it takes for deafness: half a minute without failovers.
+   * The first connection loads over a thousand classes. On the engine thread that can take long
+   * enough to trigger TILT mode, which disables failovers for 30 s.
    */
   @Test
-  void whatLinksLoadIsLoadedBeforeTheEngineBegins(@TempDir Path folder, TestReporter reporter)
+  void networkClassesAreLoadedBeforeTheEngineStarts(@TempDir Path folder, TestReporter reporter)
       throws IOException {
     Path loaded = folder.resolve("loaded.txt");
-    // Without the launcher's archive of classes: with it they are all there before anything begins.
+    // Bypass the launcher, whose class data archive would preload the classes.
     List<String> program =
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),

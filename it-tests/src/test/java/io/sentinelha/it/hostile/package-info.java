@@ -1,6 +1,6 @@
 /**
- * Bad input and limits, at the built program: whatever a stranger sends, others are served, memory
- * stays within bounds, and the group can still fail over.
+ * Tests of bad input and resource limits: whatever one client sends, other clients are served,
+ * memory stays bounded, and the group can still fail over.
  */
 @NullMarked
 package io.sentinelha.it.hostile;

@@ -95,7 +95,7 @@ final class Browser implements AutoCloseable {
         Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", strokes))));
   }
 
-  /** Changes the screen, and leaves a picture of it in target/. */
+  /** Sets the viewport and colour scheme, and saves a screenshot in target/. */
   void photograph(int width, int height, String scheme) throws IOException, InterruptedException {
     devTools(
         "Emulation.setDeviceMetricsOverride",

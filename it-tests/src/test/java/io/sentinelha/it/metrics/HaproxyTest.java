@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The shipped configuration, on a real HAProxy. */
+/** The shipped HAProxy configuration routes clients to the current master. */
 final class HaproxyTest {
 
   @TempDir private Path folder;

@@ -23,7 +23,7 @@ final class LiveMetricsTest {
   private static final int FAILOVER_MILLIS = 180_000;
   private static final String NAME = "master_name=\"" + ProcessGroup.NAME + "\"";
 
-  /** What redis_exporter shows of a Sentinel, dashboards and alerts for it use. */
+  /** The Sentinel metrics of redis_exporter, which existing dashboards and alerts use. */
   private static final List<String> EXPORTER_NAMES =
       List.of(
           "redis_up",
@@ -45,13 +45,13 @@ final class LiveMetricsTest {
           "redis_sentinel_master_config_epoch",
           "redis_sentinel_master_last_ok_ping_reply_seconds");
 
-  /** A name in milliseconds is against the rules; but it is redis_exporter's, and so it stays. */
+  /** promtool objects to milliseconds, but the name must match redis_exporter's. */
   private static final String KNOWN_COMPLAINT =
       "redis_sentinel_master_setting_down_after_milliseconds"
           + " use base unit \"seconds\" instead of \"milliseconds\"";
 
   @Test
-  void metricsAreSoundTellTheTruthAndMoveWithAFailover(@TempDir Path folder)
+  void metricsAreValidAndCorrectBeforeAndAfterAFailover(@TempDir Path folder)
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(SUPERVISORS);
     try (ProcessGroup group = ProcessGroup.start(setup(ports), folder)) {
@@ -88,7 +88,8 @@ final class LiveMetricsTest {
 
     old.restart();
     for (int port : ports) {
-      Await.until("all are well at " + port, FAILOVER_MILLIS, () -> okReplicas(port) == 2);
+      Await.until(
+          "both replicas are healthy at " + port, FAILOVER_MILLIS, () -> okReplicas(port) == 2);
     }
   }
 

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One scrape of an endpoint.
+ * The parsed response of a Prometheus metrics endpoint.
  *
  * @param text as served
  * @param series value by name and labels, as they stand in the text
@@ -25,7 +25,7 @@ record Scrape(String text, Map<String, Double> series) {
 
   private static final Pattern SAMPLE = Pattern.compile("([a-zA-Z_:][^{ ]*)(\\{.*\\})? (\\S+)");
 
-  /** It could read everything, and finds fault with names or help texts. */
+  /** promtool's exit status for input that parses but has lint problems. */
   private static final int LINT_STATUS = 3;
 
   /** One for all: each keeps its connections for a while, and endpoints bound their number. */
@@ -84,7 +84,7 @@ record Scrape(String text, Map<String, Double> series) {
   }
 
   /**
-   * What {@code promtool check metrics} has to complain about; empty when it is content.
+   * The findings of {@code promtool check metrics}; empty if there are none.
    *
    * @throws IOException if it could not read the text at all
    */
@@ -102,7 +102,7 @@ record Scrape(String text, Map<String, Double> series) {
         new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     int status = promtool.waitFor();
     if (status != 0 && status != LINT_STATUS) {
-      throw new IOException("promtool ends with " + status + ": " + output + "\n" + text);
+      throw new IOException("promtool exited with status " + status + ": " + output + "\n" + text);
     }
     return output;
   }

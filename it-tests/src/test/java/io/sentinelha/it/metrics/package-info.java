@@ -1,7 +1,4 @@
-/**
- * What Prometheus sees of live supervisors, checked with its own tool ({@code promtool}, Debian
- * package prometheus).
- */
+/** Tests of the HTTP endpoint with real Prometheus, promtool, HAProxy and Chromium. */
 @NullMarked
 package io.sentinelha.it.metrics;
 

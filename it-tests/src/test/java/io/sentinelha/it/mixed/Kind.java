@@ -3,7 +3,7 @@ package io.sentinelha.it.mixed;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Whose program a supervisor is. */
+/** Whether a supervisor is Sentinel HA or redis-sentinel. */
 enum Kind {
   OURS,
   THEIRS;

@@ -15,7 +15,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Both kinds of supervisors find each other, elect each other, and follow each other. */
+/**
+ * Sentinel HA and redis-sentinel discover each other, vote for each other, and accept each other's
+ * failovers.
+ */
 class MixedFailoverTest {
 
   @TempDir Path folder;
@@ -24,7 +27,7 @@ class MixedFailoverTest {
     return Stream.of(Kind.MOSTLY_OURS, Kind.MOSTLY_THEIRS);
   }
 
-  /** Who leads is made certain, so that each kind is seen leading in each group. */
+  /** The leader is forced, so that each implementation leads in each group. */
   static Stream<Arguments> groupsAndLeaders() {
     return groups()
         .flatMap(group -> Stream.of(Kind.values()).map(leader -> Arguments.of(group, leader)));
@@ -32,7 +35,7 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void p1EverySupervisorListsTheOthersAndHasAQuorum(List<Kind> kinds) throws Exception {
+  void everySupervisorListsTheOthersAndHasAQuorum(List<Kind> kinds) throws Exception {
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       List<String> ids = new ArrayList<>();
       for (int i : group.all().toArray()) {
@@ -55,7 +58,7 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0} led by {1}")
   @MethodSource("groupsAndLeaders")
-  void p1KilledPrimaryIsReplacedByTheLeaderOfEitherKind(List<Kind> kinds, Kind leading)
+  void killedMasterIsReplacedByALeaderOfEitherKind(List<Kind> kinds, Kind leading)
       throws Exception {
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       int leader = group.first(leading);
@@ -82,7 +85,7 @@ class MixedFailoverTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("groups")
-  void orderedFailoverIsFollowedByTheOtherKind(List<Kind> kinds) throws Exception {
+  void manualFailoverIsAcceptedByTheOtherKind(List<Kind> kinds) throws Exception {
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       for (Kind ordered : List.of(Kind.OURS, Kind.THEIRS, Kind.OURS)) {
         int leader = group.first(ordered);
@@ -91,7 +94,7 @@ class MixedFailoverTest {
         ServerProcess former = group.primary();
 
         String reply = group.line(leader, "SENTINEL", "FAILOVER", ProcessGroup.NAME);
-        assertThat(reply).as("order to %s", ordered).isEqualTo("OK");
+        assertThat(reply).as("SENTINEL FAILOVER on %s", ordered).isEqualTo("OK");
         Agreement agreed = group.awaitAgreement(former.port);
 
         assertThat(group.whoSaid("+elected-leader", before)).containsExactly(leader);

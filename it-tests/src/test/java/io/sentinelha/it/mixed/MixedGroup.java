@@ -12,14 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** A primary, two replicas, and three supervisors, each of the one kind or the other. */
+/** A master, two replicas, and three supervisors that mix Sentinel HA and redis-sentinel. */
 final class MixedGroup implements AutoCloseable {
 
   /**
-   * More than one second, for the sake of redis-sentinel. After a switch it connects to the new
-   * primary at most once a second, counted from its last attempt to reach the former one, while the
-   * silence of the new one counts from the switch, and what its peers said of the former one still
-   * stands. With one second it now and then fails a healthy new primary over at once.
+   * With one second, redis-sentinel sometimes fails over a healthy new master. It may wait a second
+   * before it connects to that master, but counts the timeout from the switch and keeps its peers'
+   * down reports about the old master.
    */
   private static final int DOWN_AFTER_MILLIS = 2_000;
 
@@ -39,7 +38,7 @@ final class MixedGroup implements AutoCloseable {
     this.kinds = new ArrayList<>(kinds);
   }
 
-  /** Returns when everybody knows everybody. */
+  /** Returns when the supervisors have discovered all nodes. */
   static MixedGroup start(Path folder, List<Kind> kinds) throws IOException {
     ProcessGroup.Setup setup =
         new ProcessGroup.Setup(
@@ -82,7 +81,7 @@ final class MixedGroup implements AutoCloseable {
     }
   }
 
-  /** Asks for something that is one line. */
+  /** Sends a command and returns its reply as text. */
   String line(int index, String... words) throws IOException {
     return RespClient.text(ask(index, words));
   }
@@ -104,9 +103,9 @@ final class MixedGroup implements AutoCloseable {
   }
 
   /**
-   * Makes one supervisor the only one that can find the primary objectively down. It still needs
-   * one other that finds it down too: the seconder, whose own quorum is out of reach. The rest does
-   * not notice anything and votes as it is asked.
+   * Makes one supervisor the only one that can mark the master as objectively down. The seconder
+   * confirms that the master is down, but cannot reach its own quorum. The third supervisor notices
+   * nothing and only votes.
    */
   void onlyLeader(int leader, int seconder) throws IOException {
     for (int i : all().filter(i -> i != leader).toArray()) {
@@ -124,11 +123,11 @@ final class MixedGroup implements AutoCloseable {
     }
   }
 
-  /** Waits until all name the same primary in the same version, and not the former one. */
+  /** Waits until all supervisors report the same new master and config epoch. */
   Agreement awaitAgreement(int former) {
     List<Agreement> answers = new ArrayList<>();
     Await.until(
-        "all name one new primary",
+        "all supervisors report the same new master",
         LONG_MILLIS,
         () -> {
           answers.clear();
@@ -145,12 +144,12 @@ final class MixedGroup implements AutoCloseable {
     return answers.get(0);
   }
 
-  /** Waits until all replicas, the former primary included, follow the present primary. */
+  /** Waits until all replicas, the former master included, follow the present primary. */
   void awaitHealthy() {
     group.awaitHealthy(LONG_MILLIS);
   }
 
-  /** What every supervisor had printed at a moment. */
+  /** The current length of each supervisor's log. */
   List<Integer> mark() throws IOException {
     List<Integer> marks = new ArrayList<>();
     for (ServerProcess supervisor : group.supervisors()) {
@@ -159,7 +158,7 @@ final class MixedGroup implements AutoCloseable {
     return marks;
   }
 
-  /** The supervisors that printed something since a moment. */
+  /** The supervisors that have logged the text since a {@link #mark}. */
   List<Integer> whoSaid(String words, List<Integer> since) throws IOException {
     List<Integer> found = new ArrayList<>();
     for (int i : all().toArray()) {
@@ -170,7 +169,7 @@ final class MixedGroup implements AutoCloseable {
     return found;
   }
 
-  /** Ends a supervisor in order and starts one of the other kind on its configuration file. */
+  /** Stops a supervisor cleanly and starts the other implementation on its configuration file. */
   void replace(int index) throws IOException, InterruptedException {
     Kind next = kind(index).other();
     group.replaceSupervisor(index, next.command());
@@ -180,7 +179,7 @@ final class MixedGroup implements AutoCloseable {
         LONG_MILLIS,
         () -> {
           if (!supervisor(index).isAlive()) {
-            throw new AssertionError("it ended: " + supervisor(index).output());
+            throw new AssertionError("the supervisor exited: " + supervisor(index).output());
           }
           return line(index, "PING").equals("PONG");
         });

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A supervisor ends and one of the other kind goes on with its configuration file, as in a
- * migration one process at a time, and back.
+ * Sentinel HA and redis-sentinel take over each other's configuration file, as in a rolling
+ * migration and its rollback.
  */
 class ReplacementTest {
 
-  /** What a supervisor must still know after a restart without asking anybody. */
+  /** The state that a supervisor must restore from its file. */
   private record Memory(
       String id, Set<String> peers, Set<String> replicas, String configEpoch, String primaryPort) {
 
@@ -38,7 +38,7 @@ class ReplacementTest {
 
   @ParameterizedTest(name = "{0} is replaced, and back again")
   @EnumSource(Kind.class)
-  void otherKindGoesOnWithTheSameFile(Kind replaced) throws Exception {
+  void otherKindContinuesWithTheSameFile(Kind replaced) throws Exception {
     List<Kind> kinds = replaced == Kind.OURS ? Kind.MOSTLY_OURS : Kind.MOSTLY_THEIRS;
     try (MixedGroup group = MixedGroup.start(folder, kinds)) {
       int index = group.first(replaced);
@@ -83,7 +83,7 @@ class ReplacementTest {
         .orElseThrow(() -> new AssertionError("no current-epoch in " + conf));
   }
 
-  /** Lines of the log that complain about the file, in the words of either program. */
+  /** Warnings about the configuration file, from either implementation. */
   private static List<String> warnings(String log) {
     return log.lines()
         .filter(line -> line.contains("sentinel.conf") && line.contains("WARN"))

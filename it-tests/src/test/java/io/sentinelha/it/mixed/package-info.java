@@ -1,6 +1,6 @@
 /**
- * Groups in which supervisors of ours and real redis-sentinel processes agree with each other. They
- * need {@code redis-server} on the PATH.
+ * Tests of groups that mix Sentinel HA supervisors and redis-sentinel. They need {@code
+ * redis-server} on the PATH.
  */
 @NullMarked
 package io.sentinelha.it.mixed;

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An outage that cannot heal by itself, mended with the command line alone. */
+/** An operator diagnoses and fixes outages with the command line alone. */
 final class NightShiftTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -90,7 +90,7 @@ final class NightShiftTest {
   }
 
   @Test
-  void aMasterThatIsReplacedByOrderButCannotBeToldIsNoSuccess() throws Exception {
+  void aManualFailoverThatCannotDemoteTheOldMasterReportsAProblem() throws Exception {
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
         RespClient master = group.connect(group.primary())) {
       port = group.supervisors().get(0).port;
@@ -107,7 +107,7 @@ final class NightShiftTest {
   }
 
   @Test
-  void aLosslessGroupThatMayKeepADeadMasterIsToldSo() throws Exception {
+  void doctorWarnsOfALosslessGroupThatMayBeUnableToFailOver() throws Exception {
     try (ProcessGroup group = ProcessGroup.start(Product.group(2_000), folder);
         RespClient replica = group.connect(group.servers().get(1))) {
       port = group.supervisors().get(0).port;

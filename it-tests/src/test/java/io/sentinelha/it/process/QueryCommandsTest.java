@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that ask a running supervisor. */
+/** The output and exit statuses of the commands that query a running supervisor. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class QueryCommandsTest {
 

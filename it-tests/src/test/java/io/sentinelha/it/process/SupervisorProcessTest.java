@@ -20,12 +20,13 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
+/** A supervisor process shuts down cleanly and restores its state after a restart. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SupervisorProcessTest {
 
   private static final int PATIENCE_MILLIS = 60_000;
 
-  /** A second is promised; the machine may be busy. */
+  /** Shutdown should take a second; the rest allows for a loaded machine. */
   private static final int END_SECONDS = 30;
 
   @AutoClose private ProcessGroup group;
@@ -60,7 +61,8 @@ final class SupervisorProcessTest {
   }
 
   @Test
-  void sigtermEndsItCleanlyAndSoon(TestReporter reporter) throws IOException, InterruptedException {
+  void sigtermStopsTheSupervisorCleanly(TestReporter reporter)
+      throws IOException, InterruptedException {
     ServerProcess supervisor = group.supervisors().get(0);
     long start = System.nanoTime();
 
@@ -74,9 +76,9 @@ final class SupervisorProcessTest {
     group.awaitHealthy(PATIENCE_MILLIS);
   }
 
-  /** The others hang meanwhile, so nobody can tell it what it forgot. */
+  /** The other supervisors are paused, so the state can only come from its own file. */
   @Test
-  void restartedOnItsOwnConfigItKnowsTheGroup() throws IOException, InterruptedException {
+  void aRestartedSupervisorRestoresTheGroupFromItsFile() throws IOException, InterruptedException {
     failOver();
     ServerProcess supervisor = group.supervisors().get(0);
     Knowledge before = Knowledge.of(supervisor.port);
@@ -101,7 +103,7 @@ final class SupervisorProcessTest {
     group.awaitHealthy(PATIENCE_MILLIS);
   }
 
-  /** So that the primary is another than the one that the operator wrote into the file. */
+  /** Moves the master away from the address that the operator configured. */
   private void failOver() throws IOException {
     try (RespClient operator = new RespClient(group.supervisors().get(0).port, 1_000)) {
       assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME)))

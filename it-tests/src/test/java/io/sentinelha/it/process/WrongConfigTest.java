@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** A supervisor with an invalid or missing configuration file reports the cause and exits. */
 final class WrongConfigTest {
 
   @TempDir private Path folder;
@@ -34,7 +35,7 @@ final class WrongConfigTest {
 
     assertThat(outcome.status()).isEqualTo(1);
     assertThat(outcome.err()).anyMatch(line -> line.startsWith(conf + ":3: " + complaint));
-    assertThat(conf).as("what the operator wrote stays as it is").hasContent(text);
+    assertThat(conf).as("the file is unchanged").hasContent(text);
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** The program as a process: how it starts, ends, and answers on the command line. */
+/** Tests of the supervisor as a process: startup, shutdown and the command line. */
 @NullMarked
 package io.sentinelha.it.process;
 

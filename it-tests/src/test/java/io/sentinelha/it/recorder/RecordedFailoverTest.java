@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A failover among real processes, recorded by all of them, replayed afterwards. */
+/** Three supervisors record a failover, and each recording replays to the same events. */
 final class RecordedFailoverTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_000;
@@ -39,7 +39,7 @@ final class RecordedFailoverTest {
     return folder.resolve("recording" + supervisor);
   }
 
-  /** Each supervisor records; one has the option before its file, the others behind it. */
+  /** All supervisors record, each with {@code --record} at a different position. */
   private ProcessGroup.Setup setup() {
     List<String> lines =
         List.of(
@@ -87,21 +87,21 @@ final class RecordedFailoverTest {
   }
 
   @Test
-  void allThreeDecideTheSameOnceMore() throws IOException, InterruptedException {
+  void allThreeRecordingsReplayToTheSameEvents() throws IOException, InterruptedException {
     try (ProcessGroup group = ProcessGroup.start(setup(), folder)) {
       ServerProcess failing = group.primary();
       failing.kill();
       int primary = group.awaitSwitch(PATIENCE_MILLIS);
       failing.restart();
       Await.until(
-          "the former primary follows the new one",
+          "the former master follows the new one",
           PATIENCE_MILLIS,
           () -> group.follows(failing.port, primary));
       group.awaitHealthy(PATIENCE_MILLIS);
 
       ServerProcess killed = group.supervisors().get(0);
       Await.until(
-          "the switch is on disk while everything goes on",
+          "the running supervisor has flushed the switch to its recording",
           PATIENCE_MILLIS,
           this::hasFirstSwitched);
       killed.kill();
@@ -153,7 +153,7 @@ final class RecordedFailoverTest {
   }
 
   @Test
-  void aFolderThatCannotBeWrittenPreventsTheStart() throws IOException, InterruptedException {
+  void anUnwritableRecordingDirectoryPreventsStartup() throws IOException, InterruptedException {
     Path file = Files.writeString(folder.resolve("file"), "");
     Path conf = Files.writeString(folder.resolve("s.conf"), "port 0\nunixsocket s.sock\n");
     Cli.Outcome outcome = Cli.run(folder, conf.toString(), "--record", file.toString());

@@ -1,4 +1,4 @@
-/** What real supervisors recorded is replayed, and is what they said at the time. */
+/** Tests that recordings of real supervisors replay to the events that they logged. */
 @NullMarked
 package io.sentinelha.it.recorder;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a data pod of the chart does with the supervisors' word; both programs are stand-ins. */
+/** Tests the Helm chart's data pod scripts against stubs of redis-cli and redis-server. */
 final class ChartScriptsTest {
 
   private static final Path SCRIPTS = Programs.ROOT.resolve("deploy/helm/sentinel-ha/scripts");
@@ -41,12 +41,12 @@ final class ChartScriptsTest {
     program("redis-server", "echo started; cat");
     Files.writeString(folder.resolve("supervisors"), "a b c \n");
     Files.createFile(folder.resolve("hellos"));
-    program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // One look, and no second one.
+    program("sleep", "[ $1 = 1 ] && kill $PPID; exit 1"); // Ends the script after one attempt.
   }
 
   @ParameterizedTest
   @CsvSource({"'', 0, pod0", "3 pod0, 4, pod1", "3 pod1, 0, pod1"})
-  void itStartsInTheRoleThatItIsGivenAndNotesTheMaster(String noted, int epoch, String named)
+  void aPodStartsInItsAssignedRoleAndRecordsTheMaster(String noted, int epoch, String named)
       throws IOException {
     Files.writeString(note(), noted.isEmpty() ? "" : noted + "\n");
 
@@ -58,7 +58,7 @@ final class ChartScriptsTest {
   }
 
   @Test
-  void itDoesNotBecomeTheMasterBecauseTheSupervisorsHaveLostTheirState() throws IOException {
+  void aPodDoesNotBecomeMasterBecauseTheSupervisorsLostTheirState() throws IOException {
     Files.writeString(note(), "3 pod1\n");
 
     assertThat(run("start-redis.sh", 0, "pod0", ""))
@@ -67,7 +67,7 @@ final class ChartScriptsTest {
     assertThat(note()).hasContent("3 pod1");
   }
 
-  /** A supervisor heeds a hello only when it has looked the name up. */
+  /** A supervisor accepts a hello only after it has resolved the host name. */
   @Test
   void eachSupervisorIsRemindedByAnotherUnlessTheirMasterRuns() throws IOException {
     Files.writeString(note(), "3 pod1\n");
@@ -85,7 +85,7 @@ final class ChartScriptsTest {
   }
 
   @Test
-  void aReminderThatIsNotHeededSaysSo() throws IOException {
+  void anIgnoredReminderIsReported() throws IOException {
     Files.writeString(note(), "3 pod1\n");
     program("sleep", "");
 
@@ -94,7 +94,7 @@ final class ChartScriptsTest {
         .doesNotContain("names pod1");
   }
 
-  /** The fifth order is carried out. */
+  /** The stub accepts the fifth switchover request. */
   @ParameterizedTest
   @CsvSource({"1, 5", "0, 3"})
   void aMasterTriesToHandOverAsLongAsItHasAReplica(int linked, int orders) throws IOException {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The measurement that calls the command line still fits what that ends with. */
+/** The footprint benchmark still works with the current command line. */
 final class FootprintTest {
 
   @Test

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every release form, made from a clone and used where nothing else of the project is. */
+/**
+ * Builds the archive, the Debian package and the image from a clone, and runs each in isolation.
+ */
 final class ReleaseTest {
 
   private static final String IMAGE = "sentinel-ha-test/release:" + ProcessHandle.current().pid();
@@ -26,7 +28,7 @@ final class ReleaseTest {
   private static Path clone;
   private static String bareMachine;
 
-  /** Through a repository of the files as they are now, so that uncommitted changes are tested. */
+  /** Clones a snapshot of the working tree, so that uncommitted changes are tested. */
   @BeforeAll
   static void makeRelease() throws IOException {
     clone = folder.resolve("a clone");
@@ -84,7 +86,7 @@ final class ReleaseTest {
 
   /** The demo may lose its last write, as asynchronous replication does, and then has status 1. */
   @Test
-  void theArchiveRunsTheDemoFromAnyFolderForAnyUser() throws IOException {
+  void theArchiveRunsTheDemoFromAnyDirectoryForAnyUser() throws IOException {
     assertThat(
             onBareMachine(
                 "4711",
@@ -166,7 +168,7 @@ final class ReleaseTest {
     assertThat(Programs.run(project, "mvn", "-B", "-ntp", "test"))
         .contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
 
-    // A mix of versions passes most of the time, and now and then hangs in a handshake.
+    // Mixed Netty versions usually work, but occasionally hang in a handshake.
     String report =
         Files.readString(
             project.resolve("target/surefire-reports/TEST-io.sentinelha.example.OrdersTest.xml"));

@@ -1,4 +1,4 @@
-/** The release forms, installed and run outside the checkout. */
+/** Tests that install and run the release artifacts outside the checkout. */
 @NullMarked
 package io.sentinelha.it.release;
 

@@ -7,7 +7,7 @@ import io.sentinelha.resp.client.RespClient;
 import java.io.IOException;
 import java.util.function.Predicate;
 
-/** A state that a group of one primary, two replicas and three supervisors is brought into. */
+/** The states in which {@link WhatIfTest} puts a group before it kills the master. */
 enum Topology {
   WELL("failover") {
     @Override
@@ -79,7 +79,7 @@ enum Topology {
 
   private static final int CONNECT_MILLIS = 5_000;
 
-  /** How a failover from this state ends, so that the list is known to hold every kind. */
+  /** The expected outcome of a failover from this state. */
   final String outcome;
 
   Topology(String outcome) {
@@ -111,7 +111,7 @@ enum Topology {
     try (RespClient client = new RespClient(server.port, CONNECT_MILLIS)) {
       String answer = RespClient.text(client.call(words));
       if (!answer.equals("OK")) {
-        throw new IOException(server.port + " does not obey: " + String.join(" ", words));
+        throw new IOException(server.port + " refused " + String.join(" ", words));
       }
     }
   }

@@ -19,26 +19,27 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** SENTINEL WHATIF is asked, then the primary is killed, in ten states of a real group. */
+/** Compares the forecast of SENTINEL WHATIF with what happens when the master is killed. */
 final class WhatIfTest {
 
   private static final int DOWN_AFTER_MILLIS = 1_500;
   private static final int PATIENCE_MILLIS = 60_000;
   private static final int WOULD_NOT = 5;
 
-  /** A group in which nothing happens for this long after a death will do nothing. */
+  /** If no failover starts this long after the master is marked as down, none will. */
   private static final int STILL_MILLIS = 4_000;
 
   @TempDir private Path folder;
 
   @ParameterizedTest
   @EnumSource
-  void whatIsForetoldHappens(Topology topology) throws IOException, InterruptedException {
+  void theForecastMatchesTheRealFailover(Topology topology)
+      throws IOException, InterruptedException {
     try (ProcessGroup group =
         ProcessGroup.start(Product.group(DOWN_AFTER_MILLIS), folder.resolve("group"))) {
       for (ServerProcess supervisor : group.supervisors()) {
         ask(supervisor, "SENTINEL", "DEBUG", "INFO-PERIOD", "500");
-        // Nobody mends what the topology breaks before it was asked about.
+        // Keeps the supervisors from repairing the topology before the forecast.
         ask(supervisor, "SENTINEL", "SET", ProcessGroup.NAME, "failover-timeout", "60000");
       }
       topology.make(group);
@@ -60,17 +61,20 @@ final class WhatIfTest {
 
       if (topology.outcome.equals("failover")) {
         Await.until(
-            "what was foretold: " + foretold.get("headline"),
+            "the forecast comes true: " + foretold.get("headline"),
             PATIENCE_MILLIS,
             () -> allName(alive, foretold.getOrDefault("promoted", "")));
       } else {
-        Await.until("a long silence", PATIENCE_MILLIS, () -> downFor(alive) > STILL_MILLIS);
+        Await.until(
+            "the master has been down long enough",
+            PATIENCE_MILLIS,
+            () -> downFor(alive) > STILL_MILLIS);
         assertThat(allName(alive, "127.0.0.1:" + primary)).isTrue();
       }
     }
   }
 
-  /** All supervisors say the same, the first one again, so that nothing is still on its way. */
+  /** Whether all supervisors give the same, expected forecast. */
   private static boolean isSettled(
       List<ServerProcess> alive, Topology topology, Map<String, String> foretold)
       throws IOException {
@@ -84,7 +88,7 @@ final class WhatIfTest {
     return true;
   }
 
-  /** Whether the change shows in the reasons, so that no state from before it is taken. */
+  /** Whether the forecast's reasons reflect the topology, which rules out a stale forecast. */
   private static boolean isReasoned(RespValue forecast, Topology topology) {
     List<String> reasons =
         items(forecast, "replicas").stream().map(r -> r.getOrDefault("text", "")).toList();
@@ -107,9 +111,7 @@ final class WhatIfTest {
     return reasons.stream().anyMatch(reason -> reason.startsWith(words));
   }
 
-  /**
-   * It asks once more, and what a supervisor knows of its replicas' offsets changes all the time.
-   */
+  /** A mismatch is retried, because the replicas' offsets change between the two queries. */
   private boolean doesTheCommandLineAgree(ServerProcess supervisor, Map<String, String> foretold)
       throws IOException {
     Cli.Outcome outcome = commandLine(supervisor);
@@ -118,7 +120,7 @@ final class WhatIfTest {
     int status = "failover".equals(foretold.get("outcome")) ? 0 : WOULD_NOT;
     if (outcome.status() != status
         || !outcome.out().get(0).endsWith(foretold.getOrDefault("headline", "?"))) {
-      throw new IOException("it says " + outcome + " after " + foretold);
+      throw new IOException("the command line printed " + outcome + " after " + foretold);
     }
     return true;
   }
@@ -147,7 +149,7 @@ final class WhatIfTest {
     return true;
   }
 
-  /** For how long all of them have found the primary down, in milliseconds. */
+  /** How long all supervisors have had the master marked as down, in milliseconds. */
   private static long downFor(List<ServerProcess> supervisors) throws IOException {
     long shortest = Long.MAX_VALUE;
     for (ServerProcess supervisor : supervisors) {

@@ -1,4 +1,4 @@
-/** What the built program says would happen, and what then happens to real servers. */
+/** Tests that compare failover forecasts with real failovers. */
 @NullMarked
 package io.sentinelha.it.whatif;
 
