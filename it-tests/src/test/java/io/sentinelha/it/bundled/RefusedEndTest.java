@@ -1,7 +1,6 @@
 package io.sentinelha.it.bundled;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sentinelha.group.Await;
 import io.sentinelha.group.Ports;
@@ -21,10 +20,16 @@ final class RefusedEndTest {
     List<String> command = List.of(Product.launcher(), "server", "--port", "" + port);
     try (ServerProcess server = ServerProcess.start(command, folder, "server", port)) {
       Await.ready(port);
-      await().until(() -> server.output().contains("Ready to accept"));
+      Await.until(
+          "the server is ready",
+          Bundled.PATIENCE_MILLIS,
+          () -> server.output().contains("Ready to accept"));
       Path dump = Files.createDirectory(folder.resolve("dump.rdb"));
       ProcessHandle.of(server.pid()).orElseThrow().destroy();
-      await().until(() -> server.output().contains("Shutdown failed"));
+      Await.until(
+          "the shutdown is refused",
+          Bundled.PATIENCE_MILLIS,
+          () -> server.output().contains("Shutdown failed"));
       Files.delete(dump);
       assertThat(server.terminate(20)).isZero();
       assertThat(dump).isRegularFile();

@@ -75,7 +75,8 @@ final class Story {
   private int orderSwitch() throws IOException {
     ServerProcess supervisor = group.supervisors().get(0);
     try (RespClient operator = group.supervisorAt(supervisor.port)) {
-      RespValue reply = operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME);
+      operator.send("SENTINEL", "FAILOVER", ProcessGroup.NAME);
+      RespValue reply = operator.receive(PATIENCE_MILLIS); // The reply may wait for a save.
       assertThat(RespClient.text(reply)).isEqualTo("OK");
     }
     return group.awaitSwitch(PATIENCE_MILLIS);

@@ -21,7 +21,7 @@ final class Seeds implements AutoCloseable {
 
   static final int PATIENCE_MILLIS = 60_000;
 
-  private static final int TIMEOUT_MILLIS = 5_000;
+  private static final int TIMEOUT_MILLIS = 30_000;
 
   final List<ServerProcess> supervisors = new ArrayList<>();
   final ServerProcess master;

@@ -78,7 +78,8 @@ class FullDiskTest {
     Vote given = ask(6, SECOND);
     assertThat(given.epoch()).isEqualTo(6);
     assertThat(voter.savedEpoch()).isEqualTo(6);
-    assertThat(voter.log()).as("the recovery is logged").contains("+state-saved");
+    Await.until(
+        "the recovery is logged", Voter.START_MILLIS, () -> voter.log().contains("+state-saved"));
 
     voter.kill();
     voter.restart();

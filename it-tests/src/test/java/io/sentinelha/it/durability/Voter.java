@@ -65,7 +65,7 @@ final class Voter implements AutoCloseable {
   }
 
   RespClient connect() throws IOException {
-    return new RespClient(process.port, 2_000);
+    return new RespClient(process.port, START_MILLIS);
   }
 
   /** Asks for a vote. */

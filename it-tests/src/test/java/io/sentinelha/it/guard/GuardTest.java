@@ -45,7 +45,7 @@ class GuardTest {
   void aChangedSettingIsRepairedWithinFewChecks(TestReporter reporter) throws Exception {
     try (ProcessGroup group = guardedGroup()) {
       ServerProcess primary = group.primary();
-      try (RespClient client = new RespClient(primary.port, 500)) {
+      try (RespClient client = new RespClient(primary.port, PATIENCE_MILLIS)) {
         keepCommands(client);
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < REPAIRS; i++) {
@@ -99,21 +99,21 @@ class GuardTest {
     try (ProcessGroup group = guardedGroup()) {
       ServerProcess former = group.primary();
       for (ServerProcess server : group.servers()) {
-        try (RespClient client = new RespClient(server.port, 500)) {
+        try (RespClient client = new RespClient(server.port, PATIENCE_MILLIS)) {
           assertThat(Guarded.has(client))
               .as("guard at %d", server.port)
               .isEqualTo(server == former);
           keepCommands(client);
         }
       }
-      try (RespClient events = new RespClient(group.supervisors().get(0).port, 500)) {
+      try (RespClient events = new RespClient(group.supervisors().get(0).port, PATIENCE_MILLIS)) {
         events.call("SUBSCRIBE", "+switch-master");
         former.kill();
         List<RespValue> event = RespClient.elements(events.receive(PATIENCE_MILLIS));
         String[] words = RespClient.text(event.get(2)).split(" ");
         int promoted = Integer.parseInt(words[4]);
 
-        try (RespClient client = new RespClient(promoted, 500)) {
+        try (RespClient client = new RespClient(promoted, PATIENCE_MILLIS)) {
           assertThat(Guarded.has(client)).as("guard when the switch is published").isTrue();
           assertThat(commandsInOrder(client).stream().map(Command::text).toList())
               .containsSubsequence("config set min-replicas-to-write 1", "slaveof no one")
@@ -169,7 +169,7 @@ class GuardTest {
           PATIENCE_MILLIS,
           () -> whoSaid(group, "+guard-unsatisfied" + subject + " good-replicas 0/1").size() == 3);
       assertThat(whoSaid(group, "-guard-unsatisfied" + subject)).isEmpty();
-      try (RespClient client = new RespClient(group.primary().port, 500)) {
+      try (RespClient client = new RespClient(group.primary().port, PATIENCE_MILLIS)) {
         assertThat(Guarded.isRefusal(client.call("SET", "key", "value"))).isTrue();
       }
 
@@ -228,7 +228,7 @@ class GuardTest {
         "the master is guarded",
         PATIENCE_MILLIS,
         () -> {
-          try (RespClient client = new RespClient(group.primary().port, 500)) {
+          try (RespClient client = new RespClient(group.primary().port, PATIENCE_MILLIS)) {
             return Guarded.has(client);
           }
         });

@@ -2,6 +2,7 @@ package io.sentinelha.it.hostile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sentinelha.group.Await;
 import io.sentinelha.it.contract.Wire;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,10 @@ final class JunkHelloTest {
     try (Daemon daemon = Daemon.start(folder);
         Wire wire = daemon.wire()) {
       wire.ask("sentinel is-master-down-by-addr 127.0.0.1 0 5 \"x\\r\\nFORGED\"");
+      Await.until(
+          "the vote is logged",
+          Daemon.PATIENCE_MILLIS,
+          () -> daemon.process.output().contains("FORGED"));
       assertThat(daemon.process.output().lines())
           .anyMatch(line -> line.contains("+vote-for-leader x\\x0d\\x0aFORGED 5"))
           .noneMatch(line -> line.startsWith("FORGED"));

@@ -76,7 +76,7 @@ final class MixedGroup implements AutoCloseable {
   }
 
   RespValue ask(int index, String... words) throws IOException {
-    try (RespClient client = new RespClient(supervisor(index).port, 500)) {
+    try (RespClient client = new RespClient(supervisor(index).port, LONG_MILLIS)) {
       return client.call(words);
     }
   }

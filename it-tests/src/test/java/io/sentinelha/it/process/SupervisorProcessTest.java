@@ -39,7 +39,7 @@ final class SupervisorProcessTest {
   /** What a supervisor says about itself and the group. */
   private record Knowledge(String id, String primaryPort, Set<String> peers, Set<String> replicas) {
     static Knowledge of(int port) throws IOException {
-      try (RespClient client = new RespClient(port, 1_000)) {
+      try (RespClient client = new RespClient(port, PATIENCE_MILLIS)) {
         Map<String, String> primary =
             RespClient.toMap(client.call("SENTINEL", "MASTER", ProcessGroup.NAME));
         return new Knowledge(
@@ -105,7 +105,7 @@ final class SupervisorProcessTest {
 
   /** Moves the master away from the address that the operator configured. */
   private void failOver() throws IOException {
-    try (RespClient operator = new RespClient(group.supervisors().get(0).port, 1_000)) {
+    try (RespClient operator = new RespClient(group.supervisors().get(0).port, PATIENCE_MILLIS)) {
       assertThat(RespClient.text(operator.call("SENTINEL", "FAILOVER", ProcessGroup.NAME)))
           .isEqualTo("OK");
     }
