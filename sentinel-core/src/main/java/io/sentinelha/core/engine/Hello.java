@@ -75,7 +75,7 @@ public record Hello(
 
   public String format() {
     String sender = from.host() + "," + from.port() + "," + runId + "," + currentEpoch;
-    String master = primaryName + "," + primary.host() + "," + primary.port();
-    return sender + "," + master + "," + configEpoch;
+    String masterFields = primaryName + "," + primary.host() + "," + primary.port();
+    return sender + "," + masterFields + "," + configEpoch;
   }
 }

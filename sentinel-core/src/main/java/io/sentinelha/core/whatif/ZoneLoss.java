@@ -89,13 +89,13 @@ public final class ZoneLoss {
         survivors()
             .filter(node -> forecast.promoted().equals(Optional.of(node.address())))
             .anyMatch(
-                master -> !isWritable(master, survivors().filter(node -> !node.equals(master))));
+                candidate -> !isWritable(candidate, survivors().filter(node -> !node.equals(candidate))));
     return refuses ? Outcome.WRITES_REFUSED : forecast.outcome();
   }
 
   /** INFO shows that a server has a min-replicas-to-write of its own, but not the number. */
-  private boolean isWritable(NodeView master, Stream<NodeView> replicas) {
-    int own = master.goodReplicas() >= 0 ? 1 : 0;
+  private boolean isWritable(NodeView candidate, Stream<NodeView> replicas) {
+    int own = candidate.goodReplicas() >= 0 ? 1 : 0;
     return replicas.count() >= Math.max(own, primary.settings().enforcedGuard().minReplicas());
   }
 

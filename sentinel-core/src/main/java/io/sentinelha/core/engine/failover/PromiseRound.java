@@ -209,8 +209,8 @@ public final class PromiseRound {
   }
 
   private boolean isUsableMaster() {
-    DataNode master = primary.node();
-    return master.link.isOpen() && (!master.isDown() || master.role().reported() == Role.REPLICA);
+    DataNode node = primary.node();
+    return node.link.isOpen() && (!node.isDown() || node.role().reported() == Role.REPLICA);
   }
 
   private void choose(List<DataNode> candidates, Optional<Witnesses> lacking) {
